@@ -39,6 +39,7 @@ import { CREDENTIALS, USER } from "../support/pipeline-world.ts";
 import { valueOf } from "../support/results.ts";
 import { type Branch, CachedStore, branchOf } from "./branch-store.ts";
 import { Engine, frozen } from "./engine.ts";
+import { ServerOutage } from "./server-outage.ts";
 import { inVirtualTime } from "./virtual-time.ts";
 import { Tasks } from "../../server/tasks.ts";
 import { type RequestContext, requestContext } from "../../server/request-context.ts";
@@ -70,6 +71,7 @@ export interface Interruptions {
   readonly freezeWorker: () => void;
   readonly alerts: () => ReturnType<typeof sessionAlerts>;
   readonly terminate: () => void;
+  readonly outage: ServerOutage;
 }
 
 export type Story = (trial: Trial, interruptions: Interruptions) => Promise<Evidence>;
@@ -142,7 +144,8 @@ export class Harness {
     try {
       return await inVirtualTime(load, async () => {
         const branch = await branchOf(approved.base.store, Object.fromEntries(settings));
-        const context = this.#equip(engine, branch.store);
+        const outage = new ServerOutage();
+        const context = this.#equip(engine, branch.store, outage);
         engine.states.set(workflowId.planAndApply(approved.plan), { kind: "running" });
         const stopRecovery = await superviseRecovery({ ...context, context });
         const tenure = tenureOf(approved, branch, engine);
@@ -153,6 +156,7 @@ export class Harness {
             freezeWorker: () => engine.freezeAttempts(),
             alerts: () => sessionAlerts(branch.store.transactions),
             terminate: () => engine.drop(own),
+            outage,
           });
         } finally {
           engine.stop();
@@ -165,9 +169,10 @@ export class Harness {
     }
   }
 
-  #equip(engine: Engine, store: GraphStore): RequestContext {
+  #equip(engine: Engine, store: GraphStore, outage = new ServerOutage()): RequestContext {
     const options = { store, registry, approval: { author: "may-approve" } } as const;
     const context = requestContext(options, { temporal: engine, tasks: new Tasks(logger), timing: TIMING });
+    const server = outage.wrap(inProcessClient(context));
     engine.workflows = workflows;
     engine.activities = {
       ...createGraphActivities(context),
@@ -177,7 +182,7 @@ export class Harness {
           registry,
           secrets: this.#secrets,
           // No transaction may depend on running history.
-          owner: mortal({ ...inProcessClient(context), recordRead: () => Promise.reject(new Error("not recorded")) }),
+          owner: mortal({ ...server, recordRead: () => Promise.reject(new Error("not recorded")) }),
         }),
       ),
     };

@@ -8,7 +8,7 @@ import { authorshipOf } from "./evidence.ts";
 import { awaitLateCommit, cancelPending, sendConfirm } from "./pending-commit.ts";
 import { withStagedChange } from "./preflight.ts";
 import { sendCommit, warnOfIgnoredError } from "./send-commit.ts";
-import { StepError, failureKind } from "./step-error.ts";
+import { StepError, failureKind, isServerOutage } from "./step-error.ts";
 import { firstReadFacts, readFromNewLogin, verifyBeside, verifyRead } from "./verify.ts";
 import { type WriteSession, withWriteSession } from "./write-session.ts";
 
@@ -97,6 +97,8 @@ async function undoingOnError(
   try {
     await work();
   } catch (error) {
+    // The next attempt verifies the change, unless its commit ends with this session.
+    if (isServerOutage(error) && session.attempt.progress.commitClass !== "self-guarded") throw error;
     await undo(session).catch(() => undefined);
     throw new StepError(failureKind(error) === "expired" ? "expired" : "failed", session.attempt.describe(error));
   }

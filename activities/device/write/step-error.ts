@@ -35,12 +35,17 @@ const FENCE_KINDS: Readonly<Partial<Record<FencedError["code"], FailureKind>>> =
   expired: "expired",
 };
 
+/** The Tenure server could not serve a request. That says nothing about the device or its change. */
+export function isServerOutage(error: unknown): error is ServerError {
+  return error instanceof ServerError && (error.status ?? 500) >= 500;
+}
+
 export function failureKind(error: unknown): FailureKind {
   if (error instanceof StepError) return error.kind;
   if (error instanceof FencedError) return FENCE_KINDS[error.code] ?? "failed";
   if (isProviderError(error)) return PROVIDER_KINDS[error.code] ?? "failed";
   if (error instanceof CredentialsError) return error.retryable ? "unreachable" : "failed";
-  if (error instanceof ServerError) return (error.status ?? 500) >= 500 ? "busy" : "failed";
+  if (isServerOutage(error)) return "busy";
   return error instanceof RefusedError && error.type === FailureType.stale ? "stale" : "failed";
 }
 

@@ -15,7 +15,7 @@ import { namesText } from "../../../plan/text/value-text.ts";
 import { isProviderError } from "../../../providers/error.ts";
 import { canonicalText } from "../../../graph/documents/typed-documents.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
-import { StepError, failureKind } from "./step-error.ts";
+import { StepError, failureKind, isServerOutage } from "./step-error.ts";
 import { type WriteSession, isRunningLockRefused, withReadSession, withWriteSession } from "./write-session.ts";
 
 const SHOWN_LINES = 8;
@@ -55,7 +55,8 @@ export async function readFromNewLogin(attempt: DeviceAttempt): Promise<Snapshot
   }
 }
 
-function loginFailure(attempt: DeviceAttempt, error: unknown): StepError {
+function loginFailure(attempt: DeviceAttempt, error: unknown): Error {
+  if (isServerOutage(error)) return error;
   // The credentials worked before the change, so the provider's advice to correct them does not apply.
   const cause = attempt.describe(isProviderError(error) ? error.message : error);
   const next = attempt.approved.section.credentials?.after;
@@ -73,16 +74,26 @@ export async function firstReadFacts(attempt: DeviceAttempt, running: Snapshot):
   return { seen, written: seen, madeUnmanaged: running.unmanaged.filter((path) => isWithin(path, created)) };
 }
 
+/** An outage must not hide the failed verification, which starts the undo in the session that wrote. */
+async function reportWrongFirstRead(attempt: DeviceAttempt, running: Snapshot): Promise<void> {
+  try {
+    await attempt.report(await firstReadFacts(attempt, running));
+  } catch (error) {
+    if (!isServerOutage(error)) throw error;
+  }
+}
+
 /** `later`: the read did not follow the write at once, so an unexpected value in it may be somebody else's. */
 export async function verifyRead(attempt: DeviceAttempt, running: Snapshot, when: "at-once" | "later"): Promise<void> {
   const { base, device, progress, services } = attempt;
-  const ours = await firstReadFacts(attempt, running);
   const { mismatches, adopted: items } = verifyExpected(base, running);
   if (mismatches.length > 0) {
     attempt.note({ failedVerification: true });
-    await attempt.report(when === "at-once" ? ours : { seen: await attempt.keep(running) });
+    if (when === "at-once") await reportWrongFirstRead(attempt, running);
+    else await attempt.report({ seen: await attempt.keep(running) });
     throw new StepError("failed", verificationFailure(base, mismatches, running.tree));
   }
+  const ours = await firstReadFacts(attempt, running);
   const lines = adoptedLines(base, running).map((line) => JSON.stringify(line));
   if (lines.length > 0)
     attempt.warn(`the device added lines, which are adopted with the change: ${namesText(lines, SHOWN_LINES)}`);

@@ -12,7 +12,7 @@ import { testSeed } from "../../support/seed.ts";
 import { WHOLE_MATRIX, fault, rejects } from "../cell.ts";
 import { LEAF_CHANGE, leafService, linkIs, linkXml } from "../changes.ts";
 import type { DeviceKind } from "../device-kinds.ts";
-import { violations } from "../invariants.ts";
+import { describeDevice, violations } from "../invariants.ts";
 import { Fleet } from "./fleet.ts";
 
 const SIZE = Number(process.env["TENURE_FLEET_DEVICES"] ?? (WHOLE_MATRIX ? 2000 : 60));
@@ -73,7 +73,9 @@ async function expectInvariants(
 ): Promise<void> {
   expect(ended.outcomes.filter(({ kind }) => kind !== "unknown")).toHaveLength(SIZE);
   const devices = await fleet.evidence(ended, healthy);
-  expect(violations({ change: LEAF_CHANGE, oneTransaction: false, decided: true, devices })).toEqual([]);
+  const found = violations({ change: LEAF_CHANGE, oneTransaction: false, decided: true, devices });
+  const affected = devices.filter(({ name }) => found.some((text) => text.includes(`, ${name}:`)));
+  expect(found, affected.map(describeDevice).join("\n")).toEqual([]);
 }
 
 describe(`${SIZE} devices`, { timeout: LIMIT_MS }, () => {
