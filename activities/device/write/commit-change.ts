@@ -4,7 +4,7 @@ import type { CommitClass } from "../../../plan/device/profile/write-rules.ts";
 import { holdsOurLines } from "./cli-journal.ts";
 import { compensate } from "./compensate.ts";
 import type { DeviceAttempt } from "./device-attempt.ts";
-import { authorshipOf } from "./evidence.ts";
+import { provenAuthorship } from "./evidence.ts";
 import { awaitLateCommit, cancelPending, sendConfirm } from "./pending-commit.ts";
 import { withStagedChange } from "./preflight.ts";
 import { sendCommit, warnOfIgnoredError } from "./send-commit.ts";
@@ -66,7 +66,7 @@ async function tookEffect(session: WriteSession): Promise<boolean> {
   const { commit, commits, failure = "the commit was not answered" } = attempt.progress;
   const running = await session.readRunning();
   const held = await attempt.held(running);
-  if ((held === "planned" && isProvable(attempt.base, authorshipOf(attempt))) || commit === "effective") {
+  if ((held === "planned" && isProvable(attempt.base, provenAuthorship(session))) || commit === "effective") {
     if (held === "planned" && commit === "rejected") warnOfIgnoredError(attempt, failure);
     // This session may have logged in with the earlier credentials.
     const verified = attempt.approved.section.credentials === undefined ? running : await readFromNewLogin(attempt);

@@ -5,6 +5,7 @@ import type { Verdict } from "../../../plan/apply/verdict.ts";
 import type { AuthorshipRun } from "../../../plan/apply/write-answers.ts";
 import { cliEvidence } from "./cli-journal.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
+import type { WriteSession } from "./write-session.ts";
 
 /** Before the decision, a device is judged only after it has failed, which aborts the transaction. */
 export async function verdictOn(attempt: DeviceAttempt, live: Snapshot, tried?: Evidence["tried"]): Promise<Verdict> {
@@ -37,8 +38,23 @@ export async function verdictOn(attempt: DeviceAttempt, live: Snapshot, tried?: 
   });
 }
 
+/**
+ * An undo must assume that an unanswered write arrived, but `applied` must not. If a write can stop halfway, the
+ * banner that the device shows says nothing about the password that was to follow it.
+ */
+export function provenAuthorship({ attempt, writer }: WriteSession): readonly AuthorshipRun[] | undefined {
+  const { base, device, progress } = attempt;
+  const editsRunning = device.provider === "netconf" && writer.candidate === undefined;
+  const isAtomic = writer.sequence === undefined && !editsRunning;
+  const { cli } = base.section;
+  const acceptedAllCommands = cli !== undefined && progress.commands?.accepted === cli.commands.length;
+  return isAtomic || acceptedAllCommands
+    ? authorshipOf(attempt)
+    : [{ kind: "possible", count: base.operations.length }];
+}
+
 /** A commit is repeated only after one that was unanswered, so what a repeat finds may be our own. */
-export function authorshipOf({ progress, base }: DeviceAttempt): readonly AuthorshipRun[] | undefined {
+function authorshipOf({ progress, base }: DeviceAttempt): readonly AuthorshipRun[] | undefined {
   const { commits, commit, authorship } = progress;
   if (commits > 1) return undefined;
   // Earlier releases journalled only the answer.
