@@ -2,10 +2,10 @@
 import type { BusyLimit, StepResult } from "../../contract/activities/transaction.ts";
 import { busyRetryMs } from "../../plan/device/profile/write-rules.ts";
 import { type DeviceReport, ProviderErrorCode, isProviderError } from "../../providers/error.ts";
-import { ServerError } from "../../runtime/api/server-client.ts";
 import { isDefect } from "../../server/defect.ts";
 import type { AttemptRequest, DeviceAttempt, WriteServices } from "./write/device-attempt.ts";
 import { runStep } from "./write/run-step.ts";
+import { isServerOutage } from "./write/step-error.ts";
 import { logDefect } from "../to-application-failure.ts";
 
 const CONTENT_TAGS =
@@ -31,7 +31,7 @@ export async function runBoundedStep(
       // A device may report a rejection as a failed precondition, and then repeats it for ever.
       const applies = code === ProviderErrorCode.FailedPrecondition ? "always" : "while-held";
       // A restart of the Tenure server is not the device's doing.
-      if (!(error instanceof ServerError)) found.limit = { ms: busyRetryMs(attempt.base.profile), applies };
+      if (!isServerOutage(error)) found.limit = { ms: busyRetryMs(attempt.base.profile), applies };
       throw error;
     }),
   );

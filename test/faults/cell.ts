@@ -27,8 +27,9 @@ export interface Scenario {
   readonly faults?: readonly Fault[];
   readonly quirks?: readonly Quirk[];
   readonly change?: Change;
-  /** Health checks of the subject, which the change fails. */
+  /** Health checks of the subject, which the change fails unless `passesChecks` is set. */
   readonly checks?: readonly object[];
+  readonly passesChecks?: true;
   /** The neighbour is written last and rejects its write, so the subject has to be undone. */
   readonly aborts?: true;
   /** Replaces the neighbour's rejection of its write. */

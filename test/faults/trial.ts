@@ -140,7 +140,7 @@ export class Trial {
       lockedOut: isSubject && cell.scenario.locksOut === true,
       hasSideEffects: isSubject && cell.scenario.hasSideEffects,
       foreign: isSubject ? cell.scenario.foreign : undefined,
-      failsCheck: isSubject && cell.scenario.checks !== undefined,
+      failsCheck: isSubject && cell.scenario.checks !== undefined && !cell.scenario.passesChecks,
       hadDraft: isSubject && this.#hadDraft,
       outcome: latest.find((outcome) => outcome.name === name),
       inSync,

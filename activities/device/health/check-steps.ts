@@ -6,7 +6,7 @@ import type { DeviceState } from "../../../analysis/health/device-state.ts";
 import { type Baseline, checkFailures, holdSecondsOf, readBaseline } from "../../../analysis/health/run-checks.ts";
 import { readFormat } from "../../../graph/documents/typed-documents.ts";
 import type { DeviceAttempt } from "../write/device-attempt.ts";
-import { StepError, failureKind } from "../write/step-error.ts";
+import { StepError, failureKind, isServerOutage } from "../write/step-error.ts";
 import { withReadSession } from "../write/write-session.ts";
 import { stateOf } from "./state-of.ts";
 import { breathe } from "../../../runtime/in-turns.ts";
@@ -50,6 +50,7 @@ export async function recordBaseline(attempt: DeviceAttempt): Promise<void> {
     if (problem !== undefined) throw new Error(problem);
     await recordBefore(attempt, stateReport, tables);
   }).catch((error: unknown) => {
+    if (isServerOutage(error)) throw error;
     throw new StepError(failureKind(error), `health check unreadable before the change: ${attempt.describe(error)}`);
   });
   const document: BaselineDocument = { format: FORMAT, baselines };
@@ -64,6 +65,7 @@ export async function checkHealth(attempt: DeviceAttempt, elapsedMs: number): Pr
   const { checks = [] } = attempt.approved.section;
   const seconds = elapsedMs / 1000;
   const { failures, holdSeconds } = await readRound(attempt, checks).catch((error: unknown) => {
+    if (isServerOutage(error)) throw error;
     const isFinal = failureKind(error) === "failed" || seconds >= (attempt.progress.health?.settleSeconds ?? 0);
     throw new StepError(isFinal ? "failed" : "busy", `health check unreadable: ${attempt.describe(error)}`);
   });

@@ -30,22 +30,22 @@ const PROVIDER_KINDS: Readonly<Partial<Record<ProviderErrorCode, FailureKind>>> 
   Cancelled: "unreachable",
   OutcomeUnknown: "unreachable",
 };
-const FENCE_KINDS: Readonly<Partial<Record<FencedError["code"], FailureKind>>> = {
-  superseded: "busy",
-  expired: "expired",
-};
 
-/** The Tenure server could not serve a request. That says nothing about the device or its change. */
-export function isServerOutage(error: unknown): error is ServerError {
+/**
+ * The Tenure server could not serve a request, or no longer knows this attempt's claim, as after a restart.
+ * That says nothing about the device or its change.
+ */
+export function isServerOutage(error: unknown): error is ServerError | FencedError {
+  if (error instanceof FencedError) return error.code === "superseded";
   return error instanceof ServerError && (error.status ?? 500) >= 500;
 }
 
 export function failureKind(error: unknown): FailureKind {
   if (error instanceof StepError) return error.kind;
-  if (error instanceof FencedError) return FENCE_KINDS[error.code] ?? "failed";
+  if (isServerOutage(error)) return "busy";
+  if (error instanceof FencedError) return error.code === "expired" ? "expired" : "failed";
   if (isProviderError(error)) return PROVIDER_KINDS[error.code] ?? "failed";
   if (error instanceof CredentialsError) return error.retryable ? "unreachable" : "failed";
-  if (isServerOutage(error)) return "busy";
   return error instanceof RefusedError && error.type === FailureType.stale ? "stale" : "failed";
 }
 

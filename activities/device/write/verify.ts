@@ -74,7 +74,7 @@ export async function firstReadFacts(attempt: DeviceAttempt, running: Snapshot):
   return { seen, written: seen, madeUnmanaged: running.unmanaged.filter((path) => isWithin(path, created)) };
 }
 
-/** An outage must not hide the failed verification, which starts the undo in the session that wrote. */
+/** One lost request must not hide the failed verification: the undo in the open session may still reach the server. */
 async function reportWrongFirstRead(attempt: DeviceAttempt, running: Snapshot): Promise<void> {
   try {
     await attempt.report(await firstReadFacts(attempt, running));

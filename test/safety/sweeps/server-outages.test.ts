@@ -5,7 +5,9 @@ import { MTU } from "../../faults/changes.ts";
 import { fileHarness } from "../file-harness.ts";
 import { sample } from "../samples.ts";
 
-const RESTART_MS = 5000;
+const RESTART = { durationMs: 5000, endsClaims: true };
+const RESTART_BETWEEN_REQUESTS = { endsClaims: true };
+const LOST_REQUEST = { durationMs: 0 };
 
 const harness = fileHarness();
 
@@ -30,11 +32,11 @@ const lastVerification = (requests) =>
   requests.findLastIndex(({ name, args }) => name === "report" && args[1].written !== undefined);
 
 /** Fails unless the invariants hold and the subject has one of the scenario's outcomes. */
-function runWithOutage(cell, index, durationMs) {
+function runWithOutage(cell, index, terms) {
   return harness.run(cell, async (trial, { outage }) => {
-    outage.beginAt(index, durationMs);
+    outage.beginAt(index, terms);
     const evidence = await trial.run();
-    expect(outage.failures, `failed requests from number ${index}`).toBeGreaterThan(0);
+    expect(outage.hasBegun, `the outage at request ${index}`).toBe(true);
     return evidence;
   });
 }
@@ -46,12 +48,22 @@ describe.each(DEVICE_KINDS)("$name", (kind) => {
   test("a restart of the server at any request undoes no commit that outlives its session", async () => {
     const requests = await requestsOf(cell);
     const indexes = new Set([lastVerification(requests), ...sample([...requests.keys()], kind.name.length)]);
-    for (const index of indexes) await runWithOutage(cell, index, RESTART_MS);
+    for (const index of indexes) await runWithOutage(cell, index, RESTART);
+    await runWithOutage(cell, lastVerification(requests), RESTART_BETWEEN_REQUESTS);
   });
 });
 
-test("a wrong value is compensated although the server missed the read that showed it", async () => {
+test("a restart does not fail a health check that has no settling time left", async () => {
+  const checks = [{ check: "path", path: MTU, condition: "value > 1000", settle: "0s", hold: "0s" }];
+  const cell = cellOf(WRITABLE_RUNNING, { checks, passesChecks: true, outcomes: ["applied"] });
+  const requests = await requestsOf(cell);
+  const { baseline } = requests.find(({ name, args }) => name === "report" && args[1].baseline).args[1];
+  const baselineRead = requests.findIndex(({ name, args }) => name === "getDocument" && args[0] === baseline);
+  await runWithOutage(cell, baselineRead, RESTART);
+});
+
+test("a wrong value is compensated although the first report of it is lost", async () => {
   const faults = [fault("write", { kind: "rewrite", path: MTU, value: "1234" })];
   const cell = cellOf(WRITABLE_RUNNING, { faults, outcomes: ["compensated"], reports: /1234/u });
-  await runWithOutage(cell, lastVerification(await requestsOf(cell)), 0);
+  await runWithOutage(cell, lastVerification(await requestsOf(cell)), LOST_REQUEST);
 });
