@@ -137,6 +137,8 @@ export interface DeviceWriter {
   readonly commit: (change: Change, timer?: RollbackTimer) => Promise<WriteReply>;
   /** Set if `commit` may need several requests. The plan shows it. */
   readonly sequence?: WriteSequence | undefined;
+  /** For a writer without `sequence`: could `commit` leave only a part of this change? Default: no. Sends nothing. */
+  readonly canStopHalfway?: (change: Change) => boolean;
   readonly confirmedCommit?: ConfirmedCommit;
   /** The device did not say whether it has a rollback timer, so `check` refuses every change. */
   readonly isTimerUnknown?: boolean;

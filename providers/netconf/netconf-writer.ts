@@ -60,6 +60,9 @@ export function netconfWriter(session: NetconfSession, profile: DeviceProfile): 
       render(target, change);
     },
     commit: (change) => editRunning(target, change),
+    canStopHalfway: (change) =>
+      !capabilities.rollbackOnError ||
+      render(target, { ...change, operations: withExplicitDeletes(change) }).length > 1,
   };
 }
 
@@ -164,10 +167,7 @@ const IMPLIED_DELETE_REFUSALS = ["bad-element", "unknown-element"];
  * itself, and gets the change without them. The old case of a choice is left out, since some fail on two cases in one edit.
  */
 async function editRunning(target: Target, change: Change): Promise<WriteReply> {
-  const operations = change.operations.flatMap((operation) => [
-    ...explicitDeletes(operation).filter((removal) => operation.op !== "create" || !isInCase(removal)),
-    operation,
-  ]);
+  const operations = withExplicitDeletes(change);
   if (operations.length === change.operations.length) return sendEdits(target, change);
   try {
     return await sendEdits(target, { ...change, operations });
@@ -178,6 +178,13 @@ async function editRunning(target: Target, change: Change): Promise<WriteReply> 
       throw mayRemain && error.code !== refusal.code ? refusal : error;
     });
   }
+}
+
+function withExplicitDeletes(change: Change): readonly Operation[] {
+  return change.operations.flatMap((operation) => [
+    ...explicitDeletes(operation).filter((removal) => operation.op !== "create" || !isInCase(removal)),
+    operation,
+  ]);
 }
 
 function isInCase(removal: Operation): boolean {

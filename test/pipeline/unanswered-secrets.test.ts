@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { fault } from "../faults/cell.ts";
-import { DEVICE_KINDS } from "../faults/device-kinds.ts";
+import { DEVICE_KINDS, WRITABLE_RUNNING } from "../faults/device-kinds.ts";
 import { commandLine } from "../support/cli/lab.ts";
 import { startSite } from "../support/pipeline-site.ts";
 import { BOX_MODULE } from "../unit/plan/device-model.ts";
@@ -18,6 +18,12 @@ const boxXml = (age) =>
   `<box xmlns="urn:tenure:test:box"><banner>${age}</banner><user><name>ops</name><password>${age}-secret-1</password></user></box>`;
 
 const SALTED = fault("read", { kind: "vary", path: "/box:box/user[name='ops']/password" }, { occurrence: "every" });
+
+const ROLLBACK_ON_ERROR = {
+  ...WRITABLE_RUNNING,
+  name: "netconf rollback-on-error",
+  simulator: { offer: { ...WRITABLE_RUNNING.simulator.offer, rollbackOnError: "offered" } },
+};
 
 let folder, site;
 beforeAll(async () => {
@@ -36,7 +42,7 @@ afterAll(async () => {
 
 /** Changes the banner and the password. */
 async function changedWith(kindName, faults) {
-  const kind = DEVICE_KINDS.find((each) => each.name === kindName);
+  const kind = [...DEVICE_KINDS, ROLLBACK_ON_ERROR].find((each) => each.name === kindName);
   const name = kindName.replace(" ", "-");
   const modules = [{ name: "box.yang", text: BOX_MODULE }];
   const device = await site.start(name, { ...kind.simulator, modules, initialConfigXml: boxXml("old") });
@@ -60,17 +66,18 @@ test("is not applied if the request with the secret was lost", async () => {
   expect(outcome.kind, outcome.message).toBe("compensation-refused");
 });
 
-test("is not applied after an edit of running, which may have stopped halfway", async () => {
+test("is not applied after an edit of running without rollback-on-error", async () => {
   const { outcome } = await changedWith("netconf writable-running", [
     fault("write", { kind: "drop-session", when: "after" }),
   ]);
   expect(outcome.kind, outcome.message).toBe("compensation-refused");
 });
 
-test("is applied if the device shows the rest of an atomic write", async () => {
-  const { outcome, running } = await changedWith("restconf yang-patch", [
-    fault("write", { kind: "drop-session", when: "after" }),
-  ]);
-  expect(running).toContain("new-secret-1");
-  expect(outcome.kind).toBe("applied");
-});
+test.each(["restconf yang-patch", ROLLBACK_ON_ERROR.name])(
+  "is applied if the device shows the rest of an atomic write: %s",
+  async (kind) => {
+    const { outcome, running } = await changedWith(kind, [fault("write", { kind: "drop-session", when: "after" })]);
+    expect(running).toContain("new-secret-1");
+    expect(outcome.kind).toBe("applied");
+  },
+);

@@ -1,10 +1,9 @@
 /** The write sequence of each commit class, up to the decision. */
-import { isProvable } from "../../../plan/apply/judge-outcome.ts";
 import type { CommitClass } from "../../../plan/device/profile/write-rules.ts";
 import { holdsOurLines } from "./cli-journal.ts";
 import { compensate } from "./compensate.ts";
 import type { DeviceAttempt } from "./device-attempt.ts";
-import { provenAuthorship } from "./evidence.ts";
+import { provesWholeWrite } from "./evidence.ts";
 import { awaitLateCommit, cancelPending, sendConfirm } from "./pending-commit.ts";
 import { withStagedChange } from "./preflight.ts";
 import { sendCommit, warnOfIgnoredError } from "./send-commit.ts";
@@ -66,7 +65,7 @@ async function tookEffect(session: WriteSession): Promise<boolean> {
   const { commit, commits, failure = "the commit was not answered" } = attempt.progress;
   const running = await session.readRunning();
   const held = await attempt.held(running);
-  if ((held === "planned" && isProvable(attempt.base, provenAuthorship(session))) || commit === "effective") {
+  if (commit === "effective" || (held === "planned" && (await provesWholeWrite(session, running)))) {
     if (held === "planned" && commit === "rejected") warnOfIgnoredError(attempt, failure);
     // This session may have logged in with the earlier credentials.
     const verified = attempt.approved.section.credentials === undefined ? running : await readFromNewLogin(attempt);

@@ -1,6 +1,6 @@
 /** Gathers the journalled evidence about a device for the pure verdict. */
 import { isUndoingRest } from "../../../contract/transaction-record.ts";
-import { type Evidence, judgeOutcome } from "../../../plan/apply/judge-outcome.ts";
+import { type Evidence, isProvable, judgeOutcome } from "../../../plan/apply/judge-outcome.ts";
 import type { Verdict } from "../../../plan/apply/verdict.ts";
 import type { AuthorshipRun } from "../../../plan/apply/write-answers.ts";
 import { cliEvidence } from "./cli-journal.ts";
@@ -39,18 +39,23 @@ export async function verdictOn(attempt: DeviceAttempt, live: Snapshot, tried?: 
 }
 
 /**
- * An undo must assume that an unanswered write arrived, but `applied` must not. If a write can stop halfway, the
- * banner that the device shows says nothing about the password that was to follow it.
+ * Does a read of the planned state prove the whole write of an earlier attempt? If that write could stop halfway and
+ * was not answered, the banner that the device shows says nothing about the password that was to follow it.
  */
-export function provenAuthorship({ attempt, writer }: WriteSession): readonly AuthorshipRun[] | undefined {
-  const { base, device, progress } = attempt;
-  const editsRunning = device.provider === "netconf" && writer.candidate === undefined;
-  const isAtomic = writer.sequence === undefined && !editsRunning;
-  const { cli } = base.section;
-  const acceptedAllCommands = cli !== undefined && progress.commands?.accepted === cli.commands.length;
-  return isAtomic || acceptedAllCommands
-    ? authorshipOf(attempt)
-    : [{ kind: "possible", count: base.operations.length }];
+export async function provesWholeWrite({ attempt, writer }: WriteSession, running: Snapshot): Promise<boolean> {
+  const { base, progress } = attempt;
+  if (!isProvable(base, authorshipOf(attempt))) return false;
+  const needsNoAnswer = isProvable(base, [{ kind: "possible", count: base.operations.length }]);
+  const hasAllAnswers = progress.commit === "rejected" && progress.commits === 1;
+  if (needsNoAnswer || hasAllAnswers) return true;
+  if (writer.sequence !== undefined) return acceptedAllCommands(attempt);
+  return writer.canStopHalfway?.(await attempt.change(base.operations, running)) !== true;
+}
+
+async function acceptedAllCommands(attempt: DeviceAttempt): Promise<boolean> {
+  const cli = await cliEvidence(attempt);
+  if (cli === undefined) return false;
+  return cli.write.accepted === cli.write.effects.length;
 }
 
 /** A commit is repeated only after one that was unanswered, so what a repeat finds may be our own. */
