@@ -3,7 +3,7 @@ import type { CommitClass } from "../../../plan/device/profile/write-rules.ts";
 import { holdsOurLines } from "./cli-journal.ts";
 import { compensate } from "./compensate.ts";
 import type { DeviceAttempt } from "./device-attempt.ts";
-import { provesWholeWrite } from "./evidence.ts";
+import { proofOfWrite } from "./evidence.ts";
 import { awaitLateCommit, cancelPending, sendConfirm } from "./pending-commit.ts";
 import { withStagedChange } from "./preflight.ts";
 import { sendCommit, warnOfIgnoredError } from "./send-commit.ts";
@@ -13,6 +13,16 @@ import { type WriteSession, withWriteSession } from "./write-session.ts";
 
 export const MAX_COMMITS = 2;
 const MAX_MISSING = 3;
+const INFERRED_SECRET =
+  "the write was not answered, and a read cannot verify its secrets. The device shows the rest of that atomic write; if the change is applied, check that the new secrets work";
+
+/** By the answer to the commit, for an attempt that ended before it could journal its error. */
+const DEFAULT_FAILURES = {
+  unanswered: "the commit was not answered",
+  "timed-out": "the commit was not answered",
+  rejected: "the device rejected the commit",
+  effective: "verification failed, and an earlier attempt began to undo the change",
+} as const;
 
 /** The steps after the commit, in the session that sent it and under its locks. */
 const AFTER_COMMIT: Readonly<Record<CommitClass, (session: WriteSession) => Promise<void>>> = {
@@ -62,13 +72,15 @@ export async function writeDevice(
 /** Reads back a commit of an earlier attempt. False: it did not take effect and may be repeated. */
 async function tookEffect(session: WriteSession): Promise<boolean> {
   const { attempt } = session;
-  const { commit, commits, failure = "the commit was not answered" } = attempt.progress;
+  const { commit, commits, failure = DEFAULT_FAILURES[commit ?? "unanswered"] } = attempt.progress;
   const running = await session.readRunning();
   const held = await attempt.held(running);
-  if (commit === "effective" || (held === "planned" && (await provesWholeWrite(session, running)))) {
+  const proof = commit === "effective" || held === "planned" ? await proofOfWrite(session, running) : "unproven";
+  if (proof !== "unproven") {
     if (held === "planned" && commit === "rejected") warnOfIgnoredError(attempt, failure);
     // This session may have logged in with the earlier credentials.
     const verified = attempt.approved.section.credentials === undefined ? running : await readFromNewLogin(attempt);
+    if (proof === "inferred") attempt.warn(INFERRED_SECRET);
     await verifyRead(attempt, verified, "later");
     return true;
   }

@@ -20,8 +20,10 @@ export async function compensate(session: WriteSession, running: Snapshot): Prom
   const verdict = await verdictOn(attempt, running);
   if (verdict.kind !== "compensate") return;
   const { operations, unseen } = verdict;
-  // Otherwise a part of an unanswered commit may still be on its way.
-  if ((await attempt.held(running)) === "planned") await attempt.report({ commit: "effective" });
+  // A rejection stays in the journal: after a crash, it is the only sign that a secret was refused.
+  const wasRejected = attempt.progress.commit === "rejected";
+  // Unless the device shows all of an unanswered commit, a part of it may still be on its way.
+  if (!wasRejected && (await attempt.held(running)) === "planned") await attempt.report({ commit: "effective" });
   const dialect = dialectOf(attempt.base.schema);
   if (dialect !== undefined) return undoLines(session, dialect, running);
   if (operations.length > 0) await countedInverse(session, operations, running);

@@ -39,17 +39,26 @@ export async function verdictOn(attempt: DeviceAttempt, live: Snapshot, tried?: 
 }
 
 /**
- * Does a read of the planned state prove the whole write of an earlier attempt? If that write could stop halfway and
- * was not answered, the banner that the device shows says nothing about the password that was to follow it.
+ * `proven`: a read of the planned state proves the whole write. `inferred`: it proves all but a secret, which was in
+ * the same atomic request. `unproven`: the device may still hold the previous secret.
  */
-export async function provesWholeWrite({ attempt, writer }: WriteSession, running: Snapshot): Promise<boolean> {
+type Proof = "proven" | "inferred" | "unproven";
+
+/**
+ * What does a read of the planned state say about the write of an earlier attempt? If that write was rejected, could
+ * stop halfway or is partly undone, the banner that the device shows says nothing about the password beside it.
+ */
+export async function proofOfWrite({ attempt, writer }: WriteSession, running: Snapshot): Promise<Proof> {
   const { base, progress } = attempt;
-  if (!isProvable(base, authorshipOf(attempt))) return false;
+  const { commit, compensations = 0 } = progress;
   const needsNoAnswer = isProvable(base, [{ kind: "possible", count: base.operations.length }]);
-  const hasAllAnswers = progress.commit === "rejected" && progress.commits === 1;
-  if (needsNoAnswer || hasAllAnswers) return true;
-  if (writer.sequence !== undefined) return acceptedAllCommands(attempt);
-  return writer.canStopHalfway?.(await attempt.change(base.operations, running)) !== true;
+  if (needsNoAnswer) return "proven";
+  if (commit === "rejected" || compensations > 0) return "unproven";
+  if (commit === "effective") return "proven";
+  if (!isProvable(base, authorshipOf(attempt))) return "unproven";
+  if (writer.sequence !== undefined) return (await acceptedAllCommands(attempt)) ? "proven" : "unproven";
+  const canStopHalfway = writer.canStopHalfway?.(await attempt.change(base.operations, running));
+  return canStopHalfway === true ? "unproven" : "inferred";
 }
 
 async function acceptedAllCommands(attempt: DeviceAttempt): Promise<boolean> {

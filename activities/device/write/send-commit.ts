@@ -85,7 +85,9 @@ async function afterFailedCommit(
   // A part of the change may block new logins, so this session may be the only way to undo it.
   const running = await session.readRunning().catch(() => undefined);
   if (running === undefined) throw failure;
-  const isShown = (await attempt.held(running)) === "planned" && isProvable(attempt.base, facts.authorship);
+  // The journal keeps no answers of a repeated commit, but a secret that it refused is not written either.
+  const answers = authorshipRuns(attempt.base.operations, parts, "refused");
+  const isShown = (await attempt.held(running)) === "planned" && isProvable(attempt.base, answers);
   if (isOpen && !isConflict && isShown && verifyExpected(attempt.base, running).mismatches.length === 0) return;
   // Without a lock, the cause of the error may be another client's edit, which this read would show as ours.
   // On a CLI device, only this read shows the lines that the write erased.
