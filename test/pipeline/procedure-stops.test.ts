@@ -130,6 +130,27 @@ test("the finished rounds of a procedure can be reverted once after a refresh ha
   expect(devices.map(portOf)).toEqual(["- -", "- 9000"]);
 });
 
+/** Until the test ends, the journal gets no change of a plan's state. */
+function holdPlanStates() {
+  const { result } = Activity.prototype;
+  const released = new Promise<void>((resolve) => onTestFinished(() => resolve()));
+  const spy = vi.spyOn(Activity.prototype, "result").mockImplementation(async function (this: Activity, findWorker) {
+    if (this.schedule.activityType === "recordPlanState") await released;
+    return result.call(this, findWorker);
+  });
+  onTestFinished(() => spy.mockRestore());
+}
+
+test("advice names a refresh, also before the plan that it replaces is withdrawn", async () => {
+  const [, { plan }] = await stoppedAfterChange("advice");
+  const revert = await lab.plan(`plan revert ${plan}`);
+  holdPlanStates();
+  const refreshed = await lab.plan(`plan refresh ${revert.plan}`);
+  expect((await site.plan(revert.plan)).state).toBe("waiting");
+  expect((await lab.tenure(`plan revert ${plan}`)).text).toContain(`plan ${refreshed.plan} has taken the place`);
+  expect((await lab.tenure("status")).text).toMatch(new RegExp(`review the plan.*${refreshed.plan}`, "u"));
+});
+
 test("a procedure does not continue after the change of a finished round was undone", async () => {
   await site.imported(["c1", "c2"]);
   const { plan } = await lab.untilPause(onEach(["c1", "c2"], CONFIRM, mtu()));

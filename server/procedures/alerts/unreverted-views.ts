@@ -5,6 +5,7 @@ import type { UnrevertedView } from "../../../contract/api/system/views.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { stepText } from "../../../plan/procedure/steps.ts";
+import { currentPlan } from "../../plans/follow-ups/current-plan.ts";
 import { isOpen } from "../../plans/plan-views.ts";
 import { unlessPruned } from "../../plans/stored-plan.ts";
 import type { RequestContext } from "../../request-context.ts";
@@ -36,7 +37,8 @@ async function viewsOf(store: GraphStore, { run, reason, changes }: Halt): Promi
 async function commandsOf(store: GraphStore, view: PlanView): Promise<readonly NextCommand[]> {
   const commands = (await unlessPruned(procedureCommands(store, view))) ?? [];
   if (commands.length > 0) return commands;
-  const plan = (await store.planIndex()).descendants(view.plan.plan).find(isOpen) ?? view;
+  const index = await store.planIndex();
+  const plan = currentPlan(index, index.descendants(view.plan.plan).filter(isOpen)) ?? view;
   return [{ purpose: "review the plan", command: `tenure plan show ${plan.plan.plan}` }];
 }
 

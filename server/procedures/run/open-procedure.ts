@@ -8,6 +8,7 @@ import { isTemporary, stepText } from "../../../plan/procedure/steps.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { firstOpenStep, resumedTasks, roundTasks, stepTasks } from "../../../plan/procedure/tasks.ts";
 import { supersededText } from "../../commits/superseded.ts";
+import { currentPlan } from "../../plans/follow-ups/current-plan.ts";
 import { isOpen } from "../../plans/plan-views.ts";
 import { RefusedError } from "../../refused-error.ts";
 import { lacksApprovals } from "../../transactions/fence.ts";
@@ -132,9 +133,10 @@ export async function busyRefusal(
   const reverts = index.followers(plan).filter((each) => each.plan.followsAs === "revert");
   const withTheirFollowers = reverts.flatMap((each) => [each, ...index.descendants(each.plan.plan)]);
   const followers = ignoresFinished && isFinished ? withTheirFollowers : index.descendants(plan);
-  const next = followers.find(
+  const successors = followers.filter(
     (each) => isOpen(each) || each.state === PlanState.applied || each.state === PlanState.partial,
   );
+  const next = currentPlan(index, successors);
   if (next === undefined) return undefined;
   const { plan: other } = next.plan;
   const remedy = isOpen(next) ? `use that one, or run: tenure plan withdraw ${other}` : `tenure plan show ${other}`;
