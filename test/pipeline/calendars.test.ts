@@ -200,6 +200,7 @@ test("a calendar holds a change against other plans, until its plan ends or is l
   });
   const refresh = await site.planOf(await site.api.post(`/plans/${first.plan}/refresh`, {}));
   expect((await site.approve(refresh)).state).toBe("held");
+  expect(await endOf(first)).toBe("withdrawn");
   expect((await site.refusal(site.approve(second))).message).toContain(`plan ${refresh.plan} is held`);
   await site.api.post(`/plans/${refresh.plan}/lift`, {});
   expect((await site.approve(second)).state).toBe("held");
