@@ -54,7 +54,7 @@ export async function writeDevice(
   if (state !== "intended" && commitClass === "self-guarded")
     throw new StepError(
       "failed",
-      `the session was lost before the commit was confirmed${failure === undefined ? "" : `: ${failure}`}`,
+      `the session was lost before the commit was confirmed${failure ? `: ${failure}` : ""}`,
     );
   await withWriteSession(attempt, async (session) => {
     if (state !== "intended" && (await tookEffect(session))) return;
@@ -72,7 +72,8 @@ export async function writeDevice(
 /** Reads back a commit of an earlier attempt. False: it did not take effect and may be repeated. */
 async function tookEffect(session: WriteSession): Promise<boolean> {
   const { attempt } = session;
-  const { commit, commits, failure = DEFAULT_FAILURES[commit ?? "unanswered"] } = attempt.progress;
+  const { commit, commits } = attempt.progress;
+  const failure = attempt.progress.failure || DEFAULT_FAILURES[commit ?? "unanswered"];
   const running = await session.readRunning();
   const held = await attempt.held(running);
   const proof = commit === "effective" || held === "planned" ? await proofOfWrite(session, running) : "unproven";

@@ -77,7 +77,7 @@ async function afterFailedCommit(
   const failure = isConflict
     ? new StepError("stale", `another client changed the device first: ${attempt.describe(error)}`)
     : error;
-  await attempt.report({ commit: "rejected", ...facts });
+  await attempt.report({ commit: "rejected", failure: attempt.describe(failure), ...facts });
   if (facts.authorship?.every(({ kind }) => kind === "unwritten")) throw await uncounted(attempt, failure);
   if (!isOpen && (await isUnchangedAfterRejection(session).catch(() => false))) throw await uncounted(attempt, failure);
   if (commitClass !== "direct") throw failure;

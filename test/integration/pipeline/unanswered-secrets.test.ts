@@ -129,5 +129,5 @@ test("is not applied if the worker dies between the refusal of the secret and th
   });
   expect(running).toContain("old-secret-1");
   expect(outcome.kind, outcome.message).toBe("compensation-refused");
-  expect(outcome.message).toContain("the device rejected the commit");
+  expect(outcome.message).toContain("weak password");
 });
