@@ -1,4 +1,4 @@
-import type { PlanIndex } from "../../../graph/plans/plan-index.ts";
+import type { PlanLookup } from "../../../graph/plans/plan-index.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import { isUndecided } from "../plan-views.ts";
 
@@ -6,7 +6,7 @@ import { isUndecided } from "../plan-views.ts";
  * The plan to name in advice: the first that is not about to be withdrawn, or else the first of all.
  * A refresh withdraws its predecessor by a signal, so both are open for a moment.
  */
-export function currentPlan(index: PlanIndex, plans: readonly PlanView[]): PlanView | undefined {
+export function currentPlan(index: PlanLookup, plans: readonly PlanView[]): PlanView | undefined {
   const isReplaced = (view: PlanView): boolean => isUndecided(view) && index.refreshes(view.plan.plan).length > 0;
   return plans.find((view) => !isReplaced(view)) ?? plans[0];
 }
