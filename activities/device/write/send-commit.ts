@@ -36,7 +36,9 @@ export async function sendCommit(session: WriteSession, change: Change): Promise
     if (!isProviderError(error)) throw error;
     await afterFailedCommit(session, error, parts);
     warnOfIgnoredError(attempt, attempt.describe(error));
-    parts.length = 0;
+    // The error was journalled with the rejection, and is now only a warning.
+    await attempt.report({ commit: "effective", failure: "", ...answerFacts(attempt, [], "accepted") });
+    return [];
   }
   await attempt.report({ commit: "effective", ...answerFacts(attempt, parts, "accepted") });
   return parts.flatMap(({ message }) => message ?? []);

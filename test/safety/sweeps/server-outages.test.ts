@@ -67,3 +67,13 @@ test("a wrong value is compensated although the first report of it is lost", asy
   const cell = cellOf(WRITABLE_RUNNING, { faults, outcomes: ["compensated"], reports: /1234/u });
   await runWithOutage(cell, lastVerification(await requestsOf(cell)), LOST_REQUEST);
 });
+
+test("a crash during verification leaves an ignored error in the journal as a warning, not as a failure", async () => {
+  const stored = { kind: "store-and-fail", tag: "operation-failed", message: "log is full" };
+  const cell = cellOf(WRITABLE_RUNNING, { faults: [fault("write", stored)], outcomes: ["applied"] });
+  const reports = (await requestsOf(cell)).filter(({ name }) => name === "report").map(({ args }) => args[1]);
+  const verified = reports.findLastIndex(({ written }) => written !== undefined);
+  const journalAtCrash = Object.assign({}, ...reports.slice(0, verified));
+  expect(journalAtCrash).toMatchObject({ commit: "effective", failure: "" });
+  expect(journalAtCrash.warnings).toContainEqual(expect.stringContaining("log is full"));
+});
