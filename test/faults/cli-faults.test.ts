@@ -73,8 +73,11 @@ async function trial(kind, fault) {
   };
 }
 
-/** The cells share one server, which cannot answer all of them at once within the devices' time limits. */
-const AT_ONCE = 18;
+/**
+ * The cells share one server, which cannot answer all of them at once within the devices' time limits.
+ * In the whole matrix, that server also shares the CPU with the rollout over 2,000 devices.
+ */
+const AT_ONCE = WHOLE_MATRIX ? 9 : 18;
 const GROUPS = Array.from({ length: Math.ceil(CELLS.length / AT_ONCE) }, (_, group) => ({
   number: group + 1,
   cells: CELLS.slice(group * AT_ONCE, (group + 1) * AT_ONCE),
