@@ -153,7 +153,8 @@ describe(`${SIZE} devices`, { timeout: LIMIT_MS }, () => {
       const { plan: id, digest } = await fleet.tenure(
         `plan create --policy all-or-nothing ${devices.map(({ name }) => `--device ${name}`).join(" ")}`,
       );
-      expect((await fleet.tenure(`plan approve ${id} --digest ${digest}`)).state).toBe("applied");
+      const ended = await fleet.tenure(`plan approve ${id} --digest ${digest}`);
+      expect(ended.state, ended.reason).toBe("applied");
       const done = devices.filter(
         (each) => linkIs(each.configXml("running"), LEAF_CHANGE.after) && each.state().pending === undefined,
       );
