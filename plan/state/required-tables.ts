@@ -1,6 +1,6 @@
 /** The tables that a state check cannot do without: the interfaces, and the neighbors of each configured routing protocol. */
 import { titlesText } from "./state-text.ts";
-import { NO_MODEL, NO_SESSIONS, PROTOCOLS, type Protocol, SKIPPED, type StateTable, type TableName } from "./tables.ts";
+import { NO_SESSIONS, PROTOCOLS, type Protocol, type StateTable, type TableName, isFailedRead } from "./tables.ts";
 
 /** What the configuration of a device says about its tables. */
 export interface Routing {
@@ -31,8 +31,7 @@ export function requiredTableProblem(
   return `could not read ${titlesText(names)} (${readFailure(first, routing) ?? ""}). ${remedy}`;
 }
 
-/** A table that the platform lacks, or that the operator has turned off, is no failed read. */
-function readFailure({ name, rows, problem }: StateTable, { mustListSessions }: Routing): string | undefined {
-  if (name === "bgp" && mustListSessions && rows?.length === 0) return NO_SESSIONS;
-  return problem === NO_MODEL || problem === SKIPPED ? undefined : problem;
+function readFailure(table: StateTable, { mustListSessions }: Routing): string | undefined {
+  if (table.name === "bgp" && mustListSessions && table.rows?.length === 0) return NO_SESSIONS;
+  return isFailedRead(table) ? table.problem : undefined;
 }

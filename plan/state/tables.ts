@@ -74,6 +74,11 @@ export function unreadTables(problem: string): readonly StateTable[] {
   return TABLE_NAMES.map((name) => ({ name, problem }));
 }
 
+/** A table that the platform lacks, or that the operator has turned off, is no failed read. */
+export function isFailedRead({ problem }: StateTable): boolean {
+  return problem !== undefined && problem !== NO_MODEL && problem !== SKIPPED;
+}
+
 export function hasReadTable(tables: readonly StateTable[]): boolean {
   return tables.some(({ rows }) => rows !== undefined);
 }
