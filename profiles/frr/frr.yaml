@@ -7,6 +7,11 @@ announces: [FRRouting]
 timeouts: { request: 20, read: 60, commit: 30 }
 facts:
   patterns: ['^(?:frr version|FRRouting) (?<release>\d\S*)']
+errors:
+  # From mgmtd, for each line that it handles. Tenure cannot take the lock first: "configure terminal file-lock" defers
+  # the lines until "end", and FRR 8 does not have it.
+  - contains: command failed, could not lock
+    advice: another vtysh session, such as "vtysh -f" or "configure terminal file-lock", holds the configuration lock; wait for it or end it
 
 shell:
   enable: true
@@ -18,7 +23,10 @@ shell:
     - { command: show watchfrr, refuse: '^\S+\s+(?:Down|Init|Connecting|Unresponsive)', problem: a daemon is down }
   write: terminal
   # FRR also refuses lines without %, and prints % for some that it accepts. For those, a read decides.
-  errors: ['^% (?:Configuration failed|Command incomplete|Specify remote-as|Create the peer-group first)', '^\w+ is not running$']
+  errors:
+    - '^% (?:Configuration failed|Command incomplete|Specify remote-as|Create the peer-group first)'
+    - '^\w+ is not running$'
+    - '^% command failed, could not lock \w+ DS'
   fillsBlocks: false
   warnings:
     - '^% BGP: No .* peer belonging to peer-group'

@@ -1,10 +1,11 @@
 /** Failed writes to a real FRR router, through a server. */
 import { resolve } from "node:path";
-import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { Shell } from "../../providers/cli/shell.ts";
 import { ProviderError } from "../../providers/error.ts";
 import { FRR_RELEASES, startFrr } from "../support/cli/frr-releases.ts";
 import { commandLine, lacksRouters, summary } from "../support/cli/lab.ts";
+import { openVtysh } from "../support/cli/vtysh-session.ts";
 import { startSite } from "../support/pipeline-site.ts";
 
 const RELEASES = process.env["TENURE_TEST_LONG"] === undefined ? FRR_RELEASES.slice(0, 1) : FRR_RELEASES;
@@ -163,5 +164,30 @@ router ospf
     const ended = await site.planWhen(plan.plan, ({ state }) => state !== "partial");
     expect(summary(ended)).toMatch(/full compensated.*removed out of band/u);
     expect(ended.reason).not.toContain("unknown");
+  });
+});
+
+describe.skipIf(lacksRouters || !FRR_RELEASES.includes("10"))("mgmtd of FRR 10", { timeout: 180_000 }, () => {
+  test("a write that meets another user's lock is undone, names the lock, and succeeds after its release", async () => {
+    const site = await startSite({ skipsPauses: true });
+    onTestFinished(() => site.stop());
+    const cli = commandLine(site);
+    const router = await startFrr("10", "r1", ["zebra", "staticd", "bgpd"]);
+    site.atEnd(() => router.stop());
+    await router.vtysh("configure\nrouter bgp 64500\n neighbor 203.0.113.1 remote-as 64501");
+    await cli.add("r1", router.port, router.login);
+    const before = await router.vtysh("show running-config");
+    const change = "router bgp 64500\n neighbor 203.0.113.1 description transit\nip route 10.8.0.0/16 Null0";
+
+    const colleague = await openVtysh(router);
+    await colleague.send("configure terminal file-lock");
+    const said = await cli.apply("load r1 @", change);
+    expect(said).toMatch(/^aborted: r1 compensated.*could not lock candidate DS \(another vtysh session/u);
+    expect(said).not.toContain("shell.warnings");
+    expect(await router.vtysh("show running-config")).toBe(before);
+
+    await colleague.send("end");
+    await colleague.close();
+    expect(await cli.apply("load r1 @", change)).toBe("applied: r1 applied.");
   });
 });
