@@ -1,5 +1,6 @@
 /** The stored request of a procedure. */
 import type { ProcedureTerms } from "../plan/documents/procedure-terms.ts";
+import type { RowName } from "../plan/state/tables.ts";
 import type { ExpandedRound, ExpandedStep } from "../services/procedures/expand-procedure.ts";
 import type { List } from "./list.ts";
 import type { StateOutcome } from "./workflows/state.ts";
@@ -15,6 +16,15 @@ export interface RequestedRound extends ExpandedRound<Submission> {
   readonly baseline?: List<StateOutcome> | undefined;
   /** Likewise, the reads of its devices while they were drained and not yet changed. */
   readonly drained?: List<StateOutcome> | undefined;
+  /** In a revert: what the reverted round brought up. */
+  readonly gained?: readonly DeviceGains[] | undefined;
+}
+
+/** The rows of a device that a check found in use, and that were not before the first step of its round. */
+export interface DeviceGains {
+  /** Its id. */
+  readonly device: string;
+  readonly rows: readonly RowName[];
 }
 
 /** The commit from which CI submitted a procedure. */

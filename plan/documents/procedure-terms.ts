@@ -1,5 +1,6 @@
 /** The stored form of a procedure, as its plan's header has it. Each change is the header of a previewed plan. */
 import * as z from "zod/mini";
+import { TABLE_NAMES } from "../state/tables.ts";
 import { type Stored, count, described, digest, optional, text, texts } from "./fields.ts";
 
 const label = described(text, "The step's name, or a summary of it.");
@@ -18,10 +19,19 @@ const waitStep = z.strictObject({ kind: z.literal("wait"), label, seconds: count
 
 const confirmStep = z.strictObject({ kind: z.literal("confirm"), label, text });
 
+const checkedDevice = z.strictObject({
+  device: text,
+  name: text,
+  gained: optional(
+    z.array(z.strictObject({ table: z.enum(TABLE_NAMES), key: text })),
+    "In a revert: the rows of state that the reverted procedure brought up on this device. The check ignores them.",
+  ),
+});
+
 const checkStep = z.strictObject({
   kind: z.literal("check"),
   label,
-  devices: described(z.array(z.strictObject({ device: text, name: text })), "The written devices and the witnesses."),
+  devices: described(z.array(checkedDevice), "The written devices and the witnesses."),
   delaySeconds: count,
   settleSeconds: count,
   except: optional(texts),

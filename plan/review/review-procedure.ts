@@ -5,6 +5,7 @@ import type { PlanHeader, PlanSection } from "../documents/plan-document.ts";
 import type { ChangeStep, CheckStep, ProcedureTerms, Round, Step } from "../documents/procedure-terms.ts";
 import { drainedReadOf } from "../procedure/drained-checks.ts";
 import { stepText } from "../procedure/steps.ts";
+import { rowText } from "../state/state-text.ts";
 import { counted } from "../text/value-text.ts";
 import { deviceRanges } from "./device-ranges.ts";
 import { approvalTerms } from "./header-review.ts";
@@ -122,7 +123,7 @@ function stepNotes(alike: readonly Step[], drainedBefore: number | undefined): r
     alike.flatMap((step) => {
       if (step.kind === "confirm") return `Waits for tenure plan continue: ${JSON.stringify(step.text)}`;
       if (step.kind === "wait") return `Waits for ${durationText(step.seconds)}.`;
-      return step.kind === "check" ? checkNote(step, alike, drainedBefore) : [];
+      return step.kind === "check" ? [checkNote(step, alike, drainedBefore), ...gainNotes(step)] : [];
     }),
   );
 }
@@ -140,6 +141,14 @@ function checkNote(
   return (
     `Compares the state of ${deviceRanges(distinct(names))} with that before ${first}${ignored}. ` +
     `Starts after ${durationText(delaySeconds) || "0s"}, and has ${durationText(settleSeconds) || "0s"} to pass.`
+  );
+}
+
+function gainNotes({ devices }: CheckStep): readonly string[] {
+  return devices.flatMap(({ name, gained }) =>
+    gained === undefined
+      ? []
+      : `Ignores what the reverted procedure brought up on ${name}: ${gained.map(rowText).join(", ")}.`,
   );
 }
 

@@ -1,6 +1,15 @@
 /** The difference between two reads of a device's state tables. */
 import { type ExpectedState, belongsTo, isExcepted } from "./expected-state.ts";
-import { type StateRow, type StateTable, TABLE_NAMES, type TableName, isPrefixTable, isUp } from "./tables.ts";
+import { covers } from "./gained-rows.ts";
+import {
+  type RowName,
+  type StateRow,
+  type StateTable,
+  TABLE_NAMES,
+  type TableName,
+  isPrefixTable,
+  isUp,
+} from "./tables.ts";
 
 export const VERDICTS = ["loss", "other", "expected"] as const;
 
@@ -33,6 +42,8 @@ export interface StateComparison {
 export interface Expectations {
   readonly expected?: ExpectedState | undefined;
   readonly except?: readonly string[] | undefined;
+  /** In a revert: the rows that the reverted change brought up on this device. */
+  readonly gained?: readonly RowName[] | undefined;
   /** A drain may have moved the device's best paths between eBGP and iBGP. */
   readonly mayMovePaths?: boolean;
 }
@@ -128,15 +139,17 @@ function isFall({ row, before, after }: Pair): boolean {
   return before !== undefined && !isUp(after);
 }
 
-function judged(pairs: readonly Pair[], { expected, except = [] }: Expectations): readonly StateChange[] {
+function judged(pairs: readonly Pair[], { expected, except = [], gained = [] }: Expectations): readonly StateChange[] {
   const isPlanned = (pair: Pair): boolean =>
     expected !== undefined && belongsTo(isFall(pair) ? expected.down : expected.up, pair.table, pair.row);
   // The routes over a link or session go with it, and are no longer sent to other peers.
   const losesPaths = pairs.some((pair) => isLoss(pair) && isPlanned(pair));
   const follows = (pair: Pair): boolean => losesPaths && isFall(pair) && ["routes", "bgp-sent"].includes(pair.table);
+  const isIgnored = ({ table, row }: Pair): boolean =>
+    isExcepted(except, table, row) || gained.some((gain) => covers(gain, table, row));
   const changes = pairs.map((pair): StateChange => {
     const { table, row, before, after } = pair;
-    const isExpected = isPlanned(pair) || follows(pair) || isExcepted(except, table, row);
+    const isExpected = isPlanned(pair) || follows(pair) || isIgnored(pair);
     const unexpected = isLoss(pair) ? "loss" : "other";
     return { table, key: row.key, before, after, verdict: isExpected ? "expected" : unexpected };
   });

@@ -1,54 +1,39 @@
 /** The neighbors, sessions and routes that a change has brought. Its revert takes them away, which is no loss. */
-import { isExcepted } from "./expected-state.ts";
-import { type StateRow, type StateTable, TABLE_NAMES, type TableName, isFailedRead, isUp } from "./tables.ts";
-
-export interface ReadPair {
-  readonly before: readonly StateTable[];
-  readonly after: readonly StateTable[];
-}
+import { belongsTo } from "./expected-state.ts";
+import { type RowName, type StateRow, type StateTable, type TableName, isUp } from "./tables.ts";
 
 /** Each is compared with every row, and listed in the review. */
 const MAX_GAINS = 100;
 
 /**
- * Their keys, for the `except` of a check. An exception holds in every table and on every device of its check,
- * so a key is left out if it would also match a row that was in use before.
- * A table that the first read of one device missed may have had any row there, so it has no gains on any device.
+ * The rows of one device that are in use, and were not before. A table that was not read before has none.
+ * A row is left out if it would also cover one that was in use, as a port that was down may have had an LLDP neighbor.
  */
-export function gainedKeys(devices: readonly ReadPair[]): readonly string[] {
-  const earlier = devices.flatMap(({ before }) => before);
-  const hidesLoss = (key: string): boolean =>
-    earlier.some(({ name, rows = [] }) => rows.some((row) => isInUse(row) && isExcepted([key], name, row)));
-  const unknown = new Set(devices.flatMap(missedTables));
-  const keys = [...new Set(devices.flatMap((pair) => gainsOf(pair, unknown)))];
-  return keys
-    .filter(isLiteral)
+export function gainedRows(before: readonly StateTable[], after: readonly StateTable[]): readonly RowName[] {
+  const hidesLoss = (gain: RowName): boolean =>
+    before.some(({ name, rows = [] }) => rows.some((row) => isInUse(row) && covers(gain, name, row)));
+  return after
+    .flatMap((table) => newRows(before, table))
     .slice(0, MAX_GAINS)
-    .filter((key) => !hidesLoss(key));
+    .filter((gain) => !hidesLoss(gain));
 }
 
-/**
- * The tables whose first read failed. One that fails again with the same error is left out: the device does not serve
- * it, as a layer 2 switch may refuse to list routes, so no check compares it.
- */
-function missedTables({ before, after }: ReadPair): readonly TableName[] {
-  const failsAgain = ({ name, problem }: StateTable): boolean =>
-    after.some((table) => table.name === name && table.problem === problem);
-  return before.filter((table) => isFailedRead(table) && !failsAgain(table)).map(({ name }) => name);
+/** Is the row the gain itself, or does it depend on a gained interface or BGP session? */
+export function covers(gain: RowName, table: TableName, row: StateRow): boolean {
+  if (isSameRow(gain, { table, key: row.key })) return true;
+  const keysIn = (name: TableName): readonly string[] => (gain.table === name ? [gain.key] : []);
+  return belongsTo({ interfaces: keysIn("interfaces"), sessions: keysIn("bgp") }, table, row);
 }
 
-/** As an exception, a wildcard or the name of a table would match other rows. */
-function isLiteral(key: string): boolean {
-  return !key.includes("*") && TABLE_NAMES.every((name) => name !== key);
+export function isSameRow(a: RowName, b: RowName): boolean {
+  return a.table === b.table && a.key === b.key;
 }
 
-function gainsOf({ before, after }: ReadPair, unknown: ReadonlySet<TableName>): readonly string[] {
-  return after.flatMap(({ name, rows = [] }) => {
-    const old = before.find((table) => table.name === name)?.rows;
-    if (old === undefined || unknown.has(name)) return [];
-    const known = new Set(keysInUse(old));
-    return keysInUse(rows).filter((key) => !known.has(key));
-  });
+function newRows(before: readonly StateTable[], { name, rows = [] }: StateTable): readonly RowName[] {
+  const old = before.find((table) => table.name === name)?.rows;
+  if (old === undefined) return [];
+  const known = new Set(keysInUse(old));
+  return keysInUse(rows).flatMap((key) => (known.has(key) ? [] : { table: name, key }));
 }
 
 function keysInUse(rows: readonly StateRow[]): readonly string[] {

@@ -6,7 +6,7 @@ import { counted } from "../text/value-text.ts";
 import type { StateChange, StateComparison } from "./compare-tables.ts";
 import type { StateDiff } from "./snapshots.ts";
 import type { StateReport } from "./state-report.ts";
-import { NO_MODEL, TABLE_NAMES, type TableName } from "./tables.ts";
+import { NO_MODEL, type RowName, TABLE_NAMES, type TableName } from "./tables.ts";
 
 export const TABLE_TITLES: Readonly<Record<TableName, string>> = {
   interfaces: "interfaces",
@@ -32,9 +32,15 @@ const ROW_NOUNS: Readonly<Record<TableName, string>> = {
 
 const LABELS = { loss: "lost", other: "changed", expected: "expected" } as const;
 
-function changeText({ table, key, before, after }: StateChange): string {
+/** Such as `BGP session 192.0.2.2`. */
+export function rowText({ table, key }: RowName): string {
+  return `${ROW_NOUNS[table]} ${key}`;
+}
+
+function changeText(change: StateChange): string {
+  const { before, after } = change;
   const absent = typeof (before ?? after) === "number" ? 0 : "absent";
-  return `${ROW_NOUNS[table]} ${key}: ${String(before ?? absent)} -> ${String(after ?? absent)}`;
+  return `${rowText(change)}: ${String(before ?? absent)} -> ${String(after ?? absent)}`;
 }
 
 /** What fails a state check. Empty if it passes. */

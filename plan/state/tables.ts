@@ -15,6 +15,12 @@ export interface StateRow {
   readonly of?: string | undefined;
 }
 
+/** A row of one device, whatever its value. */
+export interface RowName {
+  readonly table: TableName;
+  readonly key: string;
+}
+
 /** It has either `rows` or a `problem`. */
 export interface StateTable {
   readonly name: TableName;

@@ -6,7 +6,7 @@ import { revertOf } from "../../plan/procedure/steps.ts";
 import { type Effects, backTasks, firstOpenStep } from "../../plan/procedure/tasks.ts";
 import { isChange } from "./step-jobs.ts";
 import { type ProcedureRun, drainedReadAt, effectsOf } from "./run/procedure-run.ts";
-import { exceptingGains } from "./run/gains.ts";
+import { withGains } from "./run/gains.ts";
 import type { Gain } from "./run/progress.ts";
 import { stepsOf } from "./stored-procedure.ts";
 
@@ -45,13 +45,13 @@ export function reverseRequest(
 ): ProcedureRequest {
   const rounds = request.rounds
     .slice(0, run.progress.round + (isRoundGone ? 0 : 1))
-    .map((round, index) => reverseRound(exceptingGains(round, index, gains), run, index))
+    .map((round, index) => reverseRound(withGains(round, index, gains), run, index))
     .filter(({ steps }) => steps.length > 0);
   return { ...request, name: `revert-${request.name}`, rounds: rounds.reverse(), commit: undefined };
 }
 
 function reverseRound(
-  { device, partners, steps: requested }: RequestedRound,
+  { device, partners, gained, steps: requested }: RequestedRound,
   run: ProcedureRun,
   round: number,
 ): RequestedRound {
@@ -85,7 +85,7 @@ function reverseRound(
   const isUnfinished = round === run.progress.round && run.view.state !== PlanState.applied;
   const baseline = isUnfinished ? run.progress.baseline : undefined;
   const drained = isUnfinished ? openDrainedRead(run) : undefined;
-  return { device, partners, steps: [...steps, ...inherited, ...closingSteps(requested)], baseline, drained };
+  return { device, partners, steps: [...steps, ...inherited, ...closingSteps(requested)], baseline, drained, gained };
 }
 
 function reverseLabel(steps: readonly Step[], index: number): string {

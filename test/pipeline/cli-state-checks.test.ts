@@ -21,6 +21,7 @@ afterAll(() => site.stop());
 const refusesNeighbors = (line, run) => (/^show .*neighbor/u.test(line) ? "Command authorization failed.\n" : run());
 const established = (line, run) => (line.includes("bgp all") ? run().replace("Idle", "Established") : run());
 const neighbor = (host) => `192.0.2.${host}   1   FULL/DR   00:00:35   198.51.100.${host}   Vlan10\n`;
+const gainOn = (name) => `brought up on ${name}: OSPF neighbor 192.0.2.8 on Vlan10.`;
 const wasChanged = (shell) => shell.log.includes(CHANGE);
 
 async function added(name, config, fault, platform = "ios") {
@@ -117,7 +118,7 @@ test.each([
     };
     const { plan } = await site.apply(await lab.create({ each: name, steps: [{ load: { text: CHANGE } }, CHECK] }));
     const revert = await lab.plan(`plan revert ${plan}`);
-    expect(await lab.ok(`plan show ${revert.plan}`)).toContain("except 192.0.2.8 on Vlan10");
+    expect(await lab.ok(`plan show ${revert.plan}`)).toContain(gainOn(name));
     expect((await site.apply(revert)).state).toBe(state);
   },
 );
@@ -139,7 +140,7 @@ test.each([
   const ended = await site.apply(await lab.create({ each: name, checkEach: false, steps }));
   expect(ended.state).toBe(state);
   const revert = await lab.plan(`plan revert ${ended.plan}`);
-  expect(await lab.ok(`plan show ${revert.plan}`)).toContain("except 192.0.2.8 on Vlan10.");
+  expect(await lab.ok(`plan show ${revert.plan}`)).toContain(gainOn(name));
   expect((await site.apply(revert)).state).toBe("applied");
 });
 
@@ -152,6 +153,47 @@ test("the review of a revert lists each device's own gains, and none that lasted
   const steps = [DRAINED[0], { load: { text: "ntp server 192.0.2.10" } }, CHECK, UNDRAIN, CHECK];
   const { plan } = await site.apply(await lab.create({ each: "f*", steps }));
   const review = await lab.ok(`plan show ${(await lab.plan(`plan revert ${plan}`)).plan}`);
-  expect(review).toContain("state of f1 with that before the first step, except 192.0.2.8 on Vlan10.");
-  expect(review).toContain("state of f2 with that before the first step.");
+  expect(review).toContain(gainOn("f1"));
+  expect(review).not.toContain("brought up on f2");
+});
+
+const ospfRoutes = (count) => `ospf 1  0  ${count}  0  96  288\n`;
+const REFUSAL = "Command authorization failed.\n";
+const answersRoutes = (answer) => (line, run) => (line === "show ip route summary" ? answer() : run());
+
+/** A router that has OSPF routes only while it has this line. */
+async function routerThatGainsRoutes(name, text) {
+  const shell = await added(name, "");
+  shell.fault = answersRoutes(() => ospfRoutes(shell.device.text().includes(text) ? 5 : 0));
+  return shell;
+}
+
+test("a revert may lose new routes beside a witness of an earlier check that refuses its routes", async () => {
+  const text = "ntp server 192.0.2.10";
+  const router = await routerThatGainsRoutes("h1", text);
+  await added(
+    "h2",
+    "",
+    answersRoutes(() => REFUSAL),
+  );
+  const steps = [DRAINED[0], { load: { text } }, { ...CHECK, witnesses: ["h2"] }, UNDRAIN, CHECK];
+  const { plan } = await site.apply(await lab.create({ each: "h1", steps }));
+  const revert = await lab.plan(`plan revert ${plan}`);
+  const refreshed = await lab.plan(`plan refresh ${revert.plan}`);
+  expect((await site.apply(refreshed)).state).toBe("applied");
+  expect(router.device.text()).not.toContain("ntp server");
+});
+
+test.each([
+  ["had such routes all along", "i", () => ospfRoutes(500)],
+  ["refused its routes during the procedure", "j", () => REFUSAL],
+])("a revert ignores the router's new routes, but not the loss on a witness that %s", async (_, name, answer) => {
+  const router = await routerThatGainsRoutes(`${name}1`, CHANGE);
+  const witness = await added(`${name}2`, "", answersRoutes(answer));
+  const steps = [{ load: { text: CHANGE } }, { ...CHECK, witnesses: [`${name}2`] }];
+  const { plan } = await site.apply(await lab.create({ each: `${name}1`, steps }));
+  witness.fault = answersRoutes(() => ospfRoutes(router.device.text().includes(CHANGE) ? 500 : 0));
+  const { reason } = await site.apply(await lab.plan(`plan revert ${plan}`));
+  expect(reason).toMatch(new RegExp(`${name}2: routes from ospf.*: 500 -> 0`, "u"));
+  expect(reason).not.toContain(`${name}1: routes`);
 });

@@ -2,7 +2,7 @@
 import type { StoredPlan } from "../../../contract/activities/plan.ts";
 import type { PreviewedStep, ProcedureActivities } from "../../../contract/activities/procedure.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
-import type { RequestedRound, RequestedStep } from "../../../contract/procedure.ts";
+import type { DeviceGains, RequestedRound, RequestedStep } from "../../../contract/procedure.ts";
 import { loadList } from "../../../graph/documents/stored-list.ts";
 import { canonicalText } from "../../../graph/documents/typed-documents.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
@@ -18,6 +18,7 @@ import { planForWorkflow } from "../../plans/plan-for-workflow.ts";
 import type { PlanContents } from "../../plans/stored-plan.ts";
 import { RefusedError } from "../../refused-error.ts";
 import type { ServerContext } from "../../server-context.ts";
+import { gainsOfDevice } from "../run/gains.ts";
 import { storedHeader, storedRequest } from "../stored-procedure.ts";
 import { type Preview, readPreview } from "./preview-chain.ts";
 
@@ -136,7 +137,7 @@ async function procedureTerms(
 
 async function roundTerms(
   context: ServerContext,
-  { device, steps: requested, baseline }: RequestedRound,
+  { device, steps: requested, baseline, gained = [] }: RequestedRound,
   previews: readonly LoadedStep[],
 ): Promise<Round> {
   // Only the devices of an inherited baseline can be compared with it.
@@ -145,7 +146,7 @@ async function roundTerms(
   const steps: Step[] = [];
   for (const [index, step] of requested.entries()) {
     const preview = previews.find((each) => each.index === index);
-    steps.push(preview === undefined ? await otherTerms(context, step, compared) : changeTerms(step, preview));
+    steps.push(preview === undefined ? await otherTerms(context, step, compared, gained) : changeTerms(step, preview));
   }
   return { ...(device !== undefined && { device }), steps };
 }
@@ -162,13 +163,23 @@ function changeTerms(step: RequestedStep, { forward, back, noWayBack }: LoadedSt
   };
 }
 
-async function otherTerms(context: ServerContext, step: RequestedStep, compared: readonly string[]): Promise<Step> {
+async function otherTerms(
+  context: ServerContext,
+  step: RequestedStep,
+  compared: readonly string[],
+  gains: readonly DeviceGains[],
+): Promise<Step> {
   const { kind, label } = step;
   if (kind === "wait") return { kind, label, seconds: step.seconds };
   if (kind === "confirm") return { kind, label, text: step.text };
   if (kind !== "check") throw new RangeError(`step ${label} has no preview`);
   const { witnesses, delaySeconds, settleSeconds, except } = step;
   const records = await Promise.all([...new Set([...compared, ...witnesses])].map((id) => context.device(id)));
-  const devices = records.map(({ id, name }) => ({ device: id, name })).sort((a, b) => compareNames(a.name, b.name));
+  const devices = records
+    .sort((a, b) => compareNames(a.name, b.name))
+    .map(({ id, name }) => {
+      const gained = gainsOfDevice(gains, id);
+      return { device: id, name, ...(gained.length > 0 && { gained }) };
+    });
   return { kind, label, devices, delaySeconds, settleSeconds, ...(except && { except }) };
 }

@@ -1,10 +1,11 @@
-/** The rows of state that each round has gained. The checks of `plan revert` leave them out. */
+/** The rows of state that each device has gained in each round. The checks of `plan revert` leave them out. */
 import type { List } from "../../../contract/list.ts";
-import type { RequestedRound } from "../../../contract/procedure.ts";
+import type { DeviceGains, RequestedRound } from "../../../contract/procedure.ts";
 import type { StateOutcome } from "../../../contract/workflows/state.ts";
 import { appendToList, loadList } from "../../../graph/documents/stored-list.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import { type ReadPair, gainedKeys } from "../../../plan/state/gained-rows.ts";
+import { gainedRows, isSameRow } from "../../../plan/state/gained-rows.ts";
+import type { RowName, StateTable } from "../../../plan/state/tables.ts";
 import { tablesRead } from "../../state/stored-tables.ts";
 import { type ProcedureRun, isDrainedNow, presentDrainedRead } from "./procedure-run.ts";
 import type { Gain, Progress } from "./progress.ts";
@@ -18,51 +19,62 @@ interface EndedCheck {
 export async function gainsAfterCheck(
   store: GraphStore,
   run: ProcedureRun,
-  check: EndedCheck,
+  { reads, hasPassed }: EndedCheck,
 ): Promise<Progress["gains"]> {
   const { gains, round } = run.progress;
-  const keys = await lastingKeys(store, run, check);
-  return keys.length === 0 ? gains : appendToList(store, gains ?? [], [{ round, keys }]);
+  const found: Gain[] = [];
+  for (const read of await loadList(store, reads)) {
+    const rows = await lastingRows(store, run, read, hasPassed);
+    if (rows.length > 0) found.push({ round, device: read.device, rows });
+  }
+  return found.length === 0 ? gains : appendToList(store, gains ?? [], found);
 }
 
-async function lastingKeys(
+async function lastingRows(
   store: GraphStore,
   run: ProcedureRun,
-  { reads, hasPassed }: EndedCheck,
-): Promise<readonly string[]> {
+  read: StateOutcome,
+  hasPassed: boolean,
+): Promise<readonly RowName[]> {
   const isDrained = isDrainedNow(run);
-  const pairs = await readPairs(store, run.progress.baseline ?? [], reads);
+  const { tables } = await tablesRead(store, read);
   // After a drain or a loss, new routes are backup paths, which the revert must keep.
-  const keys = gainedKeys(hasPassed && !isDrained ? pairs : pairs.map(withoutCounts));
-  if (keys.length === 0 || !isDrained) return keys;
+  const now = hasPassed && !isDrained ? tables : withoutCounts(tables);
+  const gainedSince = async (reads: List<StateOutcome> = []): Promise<readonly RowName[]> => {
+    const earlier = (await loadList(store, reads)).find(({ device }) => device === read.device);
+    return gainedRows((await tablesRead(store, earlier)).tables, now);
+  };
+  const rows = await gainedSince(run.progress.baseline);
+  if (rows.length === 0 || !isDrained) return rows;
   // It must also keep what the drain has brought up.
-  const sinceDrain = gainedKeys(await readPairs(store, presentDrainedRead(run) ?? [], reads));
-  return keys.filter((key) => sinceDrain.includes(key));
+  const sinceDrain = await gainedSince(presentDrainedRead(run));
+  return rows.filter((row) => sinceDrain.some((other) => isSameRow(row, other)));
 }
 
-async function readPairs(
-  store: GraphStore,
-  before: List<StateOutcome>,
-  after: List<StateOutcome>,
-): Promise<readonly ReadPair[]> {
-  const now = await loadList(store, after);
-  const pairs: ReadPair[] = [];
-  for (const first of await loadList(store, before)) {
-    const last = now.find(({ device }) => device === first.device);
-    pairs.push({ before: (await tablesRead(store, first)).tables, after: (await tablesRead(store, last)).tables });
-  }
-  return pairs;
+function withoutCounts(tables: readonly StateTable[]): readonly StateTable[] {
+  return tables.filter(({ rows = [] }) => rows.every(({ value }) => typeof value === "string"));
 }
 
-function withoutCounts({ before, after }: ReadPair): ReadPair {
-  return { before, after: after.filter(({ rows = [] }) => rows.every(({ value }) => typeof value === "string")) };
+/** The round as its revert checks it. */
+export function withGains(requested: RequestedRound, round: number, gains: readonly Gain[]): RequestedRound {
+  const own = gains.filter((gain) => gain.round === round);
+  const gained = own.flatMap((gain): DeviceGains | [] =>
+    "rows" in gain ? { device: gain.device, rows: gain.rows } : [],
+  );
+  const keys = own.flatMap((gain) => ("keys" in gain ? gain.keys : []));
+  return { ...excepting(requested, keys), gained };
 }
 
-export function exceptingGains(requested: RequestedRound, round: number, gains: readonly Gain[]): RequestedRound {
-  const keys = gains.filter((gain) => gain.round === round).flatMap((gain) => gain.keys);
+function excepting(requested: RequestedRound, keys: readonly string[]): RequestedRound {
   if (keys.length === 0) return requested;
   const steps = requested.steps.map((step) =>
     step.kind === "check" ? { ...step, except: [...new Set([...(step.except ?? []), ...keys])] } : step,
   );
   return { ...requested, steps };
+}
+
+/** Several checks of a round may have found the same row. */
+export function gainsOfDevice(gained: readonly DeviceGains[], id: string): readonly RowName[] {
+  const rows = gained.flatMap(({ device, rows }) => (device === id ? rows : []));
+  return rows.filter((row, at) => rows.findIndex((other) => isSameRow(row, other)) === at);
 }

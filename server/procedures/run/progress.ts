@@ -1,5 +1,6 @@
 /** The position of a procedure. It is a document, which a condition of its plan names. */
 import type { List } from "../../../contract/list.ts";
+import type { DeviceGains } from "../../../contract/procedure.ts";
 import type { StateOutcome } from "../../../contract/workflows/state.ts";
 import { canonicalText, readFormat } from "../../../graph/documents/typed-documents.ts";
 import { type Mutex, createMutex } from "../../../graph/mutex.ts";
@@ -44,11 +45,8 @@ export interface Progress {
   readonly hasEnded: boolean;
 }
 
-/** The keys of the rows that a check found in use, and that were not before the first step of its round. */
-export interface Gain {
-  readonly round: number;
-  readonly keys: readonly string[];
-}
+/** Format version 15 stored `keys`, which are exceptions for all tables and devices of the round. */
+export type Gain = { readonly round: number } & (DeviceGains | { readonly keys: readonly string[] });
 
 /** The state of the drained devices before their change, and the `drainAt` of that change. */
 interface DrainedRead {

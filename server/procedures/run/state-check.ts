@@ -47,13 +47,13 @@ export async function checkState(
   const movesOthers = checksDrain(run);
   const drainedNow = await drainedDevices(store, run);
   const results: CheckResult[] = [];
-  for (const { device, name } of devices) {
+  for (const { device, name, gained } of devices) {
     const isOwn = (read: StateOutcome): boolean => read.device === device;
     const before = await tablesRead(store, baseline.find(isOwn));
     const after = await tablesRead(store, now.find(isOwn));
     const expected = await expectedOn(store, run, device);
     const mayMovePaths = movesOthers || drainedNow.has(device);
-    const comparison = compareTables(before.tables, after.tables, { except, expected, mayMovePaths });
+    const comparison = compareTables(before.tables, after.tables, { except, gained, expected, mayMovePaths });
     results.push({
       failures: stateFailures(comparison).map((text) => visibleText(`${name}: ${text}`)),
       isRecovering: comparison.changes.some(hasFallen),

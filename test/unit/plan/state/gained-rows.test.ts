@@ -1,44 +1,53 @@
 import { expect, test } from "vitest";
-import { gainedKeys } from "../../../../plan/state/gained-rows.ts";
-import { NO_MODEL, SKIPPED } from "../../../../plan/state/tables.ts";
+import { compareTables } from "../../../../plan/state/compare-tables.ts";
+import { gainedRows } from "../../../../plan/state/gained-rows.ts";
+import { rowText, stateFailures } from "../../../../plan/state/state-text.ts";
+import { stateRow } from "../../../../plan/state/tables.ts";
 
-const table = (name, rows) => [{ name, rows: Object.entries(rows).map(([key, value]) => ({ key, value })) }];
-const NEW_ROUTES = { before: table("routes", { bgp4: 1, ospf4: 0 }), after: table("routes", { bgp4: 9, ospf4: 3 }) };
+const table = (name, rows) => ({ name, rows: Object.entries(rows).map(([key, value]) => ({ key, value })) });
+const neighbor = (name, port) => ({ name, rows: [stateRow(name, { name: "a", value: "up", interface: port })] });
+const gains = (before, after) => gainedRows(before, after).map(rowText);
+const losses = (before, after, gained) => stateFailures(compareTables(before, after, { gained }));
 
 test("a neighbor that has come up is a gain, and one that stays down is none", () => {
   const before = table("ospf", { a: "full", b: "init" });
   const after = table("ospf", { a: "full", b: "full", c: "full", d: "init" });
-  expect(gainedKeys([{ before, after }])).toEqual(["b", "c"]);
+  expect(gains([before], [after])).toEqual(["OSPF neighbor b", "OSPF neighbor c"]);
 });
 
 test("a count is a gain only if it was zero", () => {
-  expect(gainedKeys([NEW_ROUTES])).toEqual(["ospf4"]);
+  const before = table("routes", { bgp4: 1, ospf4: 0 });
+  expect(gains([before], [table("routes", { bgp4: 9, ospf4: 3 })])).toEqual(["routes from ospf4"]);
 });
 
-test("a key that would hide a loss on another device, or as a wildcard, is left out", () => {
-  expect(gainedKeys([NEW_ROUTES, { before: table("routes", { ospf4: 5 }), after: [] }])).toEqual([]);
-  expect(gainedKeys([{ before: table("lldp", { a: "present" }), after: table("lldp", { "*": "present" }) }])).toEqual(
-    [],
-  );
+test("a table that was not read before has no gains, and the other tables keep theirs", () => {
+  const before = [{ name: "routes", problem: "refused" }, table("ospf", {})];
+  expect(gains(before, [table("routes", { ospf4: 3 }), table("ospf", { a: "full" })])).toEqual(["OSPF neighbor a"]);
 });
 
-test("a table that was not read before has no gains", () => {
-  expect(gainedKeys([{ ...NEW_ROUTES, before: [{ name: "routes", problem: "refused" }] }])).toEqual([]);
+test("a new BGP session to an old OSPF neighbor is a gain, which does not cover that neighbor", () => {
+  const before = [table("bgp", {}), neighbor("ospf", "eth0")];
+  const after = [table("bgp", { a: "established" }), neighbor("ospf", "eth0")];
+  const gained = gainedRows(before, after);
+  expect(losses(after, before, gained)).toEqual([]);
+  expect(losses(after, [table("bgp", {}), table("ospf", {})], gained)).toEqual([
+    "OSPF neighbor a on eth0: up -> absent",
+  ]);
 });
 
-test("a table that another device failed to report has no gains, and the other tables keep theirs", () => {
-  const newNeighbor = { before: table("ospf", {}), after: table("ospf", { a: "full" }) };
-  const witness = { before: [{ name: "routes", problem: "timed out" }], after: table("routes", { ospf4: 500 }) };
-  expect(gainedKeys([NEW_ROUTES, newNeighbor, witness])).toEqual(["a"]);
+test.each(["*", "lldp"])("a gain named %s covers no other row", (key) => {
+  const before = [table("lldp", { a: "present", [key]: "present" })];
+  expect(losses(before, [table("lldp", {})], [{ table: "lldp", key }])).toEqual(["LLDP neighbor a: present -> absent"]);
 });
 
-test.each([NO_MODEL, SKIPPED])("a table that is never read on another device keeps its gains: %s", (problem) => {
-  expect(gainedKeys([NEW_ROUTES, { before: [{ name: "routes", problem }], after: [] }])).toEqual(["ospf4"]);
+test("a gained interface covers a neighbor that came up on it later", () => {
+  const before = [table("interfaces", { eth1: "up" }), neighbor("ospf", "eth1")];
+  const after = [table("interfaces", { eth1: "down" }), table("ospf", {})];
+  expect(losses(before, after, [{ table: "interfaces", key: "eth1" }])).toEqual([]);
+  expect(losses(before, after, [])).toHaveLength(2);
 });
 
-test("a table that another device always refuses keeps its gains, unlike one that fails in different ways", () => {
-  const refused = [{ name: "routes", problem: "refused" }];
-  const timedOut = [{ name: "routes", problem: "timed out" }];
-  expect(gainedKeys([NEW_ROUTES, { before: refused, after: refused }])).toEqual(["ospf4"]);
-  expect(gainedKeys([NEW_ROUTES, { before: timedOut, after: refused }])).toEqual([]);
+test("an interface is no gain if it had a neighbor while it was down", () => {
+  const state = (status) => [table("interfaces", { eth1: status, eth2: status }), neighbor("lldp", "eth1")];
+  expect(gains(state("down"), state("up"))).toEqual(["interface eth2"]);
 });
