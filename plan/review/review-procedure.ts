@@ -148,7 +148,7 @@ function gainNotes({ devices }: CheckStep): readonly string[] {
   return devices.flatMap(({ name, gained }) =>
     gained === undefined
       ? []
-      : `Ignores what the reverted procedure brought up on ${name}: ${gained.map(rowText).join(", ")}.`,
+      : `Ignores the rows that the reverted procedure brought up on ${name}: ${gained.map(rowText).join(", ")}.`,
   );
 }
 

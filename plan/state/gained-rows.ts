@@ -1,6 +1,5 @@
 /** The neighbors, sessions and routes that a change has brought. Its revert takes them away, which is no loss. */
-import { belongsTo } from "./expected-state.ts";
-import { type RowName, type StateRow, type StateTable, type TableName, isUp } from "./tables.ts";
+import { type RowName, type StateRow, type StateTable, type TableName, isPrefixTable, isUp } from "./tables.ts";
 
 /** Each is compared with every row, and listed in the review. */
 const MAX_GAINS = 100;
@@ -18,11 +17,10 @@ export function gainedRows(before: readonly StateTable[], after: readonly StateT
     .filter((gain) => !hidesLoss(gain));
 }
 
-/** Is the row the gain itself, or does it depend on a gained interface or BGP session? */
+/** Is the row the gain itself, a neighbor on a gained interface, or a prefix count of a gained BGP session? */
 export function covers(gain: RowName, table: TableName, row: StateRow): boolean {
   if (isSameRow(gain, { table, key: row.key })) return true;
-  const keysIn = (name: TableName): readonly string[] => (gain.table === name ? [gain.key] : []);
-  return belongsTo({ interfaces: keysIn("interfaces"), sessions: keysIn("bgp") }, table, row);
+  return row.of === gain.key && gain.table === (isPrefixTable(table) ? "bgp" : "interfaces");
 }
 
 export function isSameRow(a: RowName, b: RowName): boolean {

@@ -168,15 +168,16 @@ async function routerThatGainsRoutes(name, text) {
   return shell;
 }
 
-test("a revert may lose new routes beside a witness of an earlier check that refuses its routes", async () => {
+test("a revert may lose new routes, whether the witnesses of an earlier check gain or refuse theirs", async () => {
   const text = "ntp server 192.0.2.10";
   const router = await routerThatGainsRoutes("h1", text);
+  await added("h2", "", router.fault);
   await added(
-    "h2",
+    "h3",
     "",
     answersRoutes(() => REFUSAL),
   );
-  const steps = [DRAINED[0], { load: { text } }, { ...CHECK, witnesses: ["h2"] }, UNDRAIN, CHECK];
+  const steps = [DRAINED[0], { load: { text } }, { ...CHECK, witnesses: ["h2", "h3"] }, UNDRAIN, CHECK];
   const { plan } = await site.apply(await lab.create({ each: "h1", steps }));
   const revert = await lab.plan(`plan revert ${plan}`);
   const refreshed = await lab.plan(`plan refresh ${revert.plan}`);

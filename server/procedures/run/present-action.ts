@@ -12,7 +12,7 @@ import { requestOf } from "../stored-procedure.ts";
 import { drainedDevicesToCheck } from "./drained-devices.ts";
 import { partnersToRead } from "./partners.ts";
 import { type ProcedureRun, effectsOf, presentSteps, stepOfTask, taskText } from "./procedure-run.ts";
-import { checkedDevices } from "./state-check.ts";
+import { checkedDevices, devicesToRead } from "./state-check.ts";
 import { isUndoTask } from "./step-window.ts";
 
 /** Between two reads of a check. */
@@ -39,7 +39,7 @@ async function workOf(store: GraphStore, run: ProcedureRun, task: Task): Promise
       return { kind: "wait", ms: step.seconds * 1000 };
     case "check": {
       const delayMs = attempt === undefined ? step.delaySeconds * 1000 : REREAD_MS;
-      return { kind: "read", delayMs, devices: await storeList(store, checkedDevices([step])) };
+      return { kind: "read", delayMs, devices: await storeList(store, devicesToRead(run, step)) };
     }
     case "change":
       return { kind: "change", job: await stepJob(store, run, task) };

@@ -36,6 +36,12 @@ export function checkedDevices(steps: readonly Step[]): readonly string[] {
   return [...new Set(steps.flatMap((step) => (step.kind === "check" ? step.devices.map(({ device }) => device) : [])))];
 }
 
+/** No count is recorded as a gain under a drain, so a later check also reads the witnesses of the earlier ones. */
+export function devicesToRead(run: ProcedureRun, step: CheckStep): readonly string[] {
+  const earlier = isDrainedNow(run) ? [] : presentSteps(run).slice(0, run.progress.reached);
+  return checkedDevices([step, ...earlier]);
+}
+
 export async function checkState(
   store: GraphStore,
   run: ProcedureRun,

@@ -47,6 +47,18 @@ test("a gained interface covers a neighbor that came up on it later", () => {
   expect(losses(before, after, [])).toHaveLength(2);
 });
 
+test("a gained interface does not cover its subinterfaces", () => {
+  const state = (status) => [table("interfaces", { eth1: status, "eth1.20": status })];
+  const gained = [{ table: "interfaces", key: "eth1" }];
+  expect(losses(state("up"), state("down"), gained)).toEqual(["interface eth1.20: up -> down"]);
+});
+
+test("a gained session covers the prefixes that it received later", () => {
+  const received = (value) => [{ name: "bgp-received", rows: [stateRow("bgp-received", { name: "a", value })] }];
+  expect(losses(received(9), received(0), [{ table: "bgp", key: "a" }])).toEqual([]);
+  expect(losses(received(9), received(0), [{ table: "interfaces", key: "a" }])).toHaveLength(1);
+});
+
 test("an interface is no gain if it had a neighbor while it was down", () => {
   const state = (status) => [table("interfaces", { eth1: status, eth2: status }), neighbor("lldp", "eth1")];
   expect(gains(state("down"), state("up"))).toEqual(["interface eth2"]);
