@@ -23,10 +23,9 @@ shell:
     - { command: show watchfrr, refuse: '^\S+\s+(?:Down|Init|Connecting|Unresponsive)', problem: a daemon is down }
   write: terminal
   # FRR also refuses lines without %, and prints % for some that it accepts. For those, a read decides.
-  errors:
-    - '^% (?:Configuration failed|Command incomplete|Specify remote-as|Create the peer-group first)'
-    - '^\w+ is not running$'
-    - '^% command failed, could not lock \w+ DS'
+  errors: ['^% (?:Configuration failed|Command incomplete|Specify remote-as|Create the peer-group first)', '^\w+ is not running$']
+  # mgmtd may answer a line before it releases that line's lock, so this also happens without another user.
+  busy: ['^% command failed, could not lock \w+ DS']
   fillsBlocks: false
   warnings:
     - '^% BGP: No .* peer belonging to peer-group'

@@ -168,7 +168,7 @@ router ospf
 });
 
 describe.skipIf(lacksRouters || !FRR_RELEASES.includes("10"))("mgmtd of FRR 10", { timeout: 180_000 }, () => {
-  test("a write that meets another user's lock is undone, names the lock, and succeeds after its release", async () => {
+  test("a write that meets another user's lock is undone and names the lock, unless the lock is soon released", async () => {
     const site = await startSite({ skipsPauses: true });
     onTestFinished(() => site.stop());
     const cli = commandLine(site);
@@ -186,8 +186,15 @@ describe.skipIf(lacksRouters || !FRR_RELEASES.includes("10"))("mgmtd of FRR 10",
     expect(said).not.toContain("shell.warnings");
     expect(await router.vtysh("show running-config")).toBe(before);
 
-    await colleague.send("end");
-    await colleague.close();
+    const { send } = Shell.prototype;
+    const spy = vi.spyOn(Shell.prototype, "send").mockImplementation(async function (this: Shell, ...args) {
+      const reply = await send.apply(this, args);
+      if (reply.output.includes("could not lock")) await colleague.send("end");
+      return reply;
+    });
+    onTestFinished(() => spy.mockRestore());
     expect(await cli.apply("load r1 @", change)).toBe("applied: r1 applied.");
+    expect(await router.vtysh("show running-config")).toContain("ip route 10.8.0.0/16 Null0");
+    await colleague.close();
   });
 });

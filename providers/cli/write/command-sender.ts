@@ -1,4 +1,5 @@
 /** Sends a list of commands up to the first that fails, and keeps the journal ahead of the device. */
+import { setTimeout } from "node:timers/promises";
 import { tookEffect } from "../../../plan/apply/cli/command-effects.ts";
 import { readPoints } from "../../../plan/apply/cli/read-points.ts";
 import type { Command } from "../../../plan/cli/commands.ts";
@@ -13,6 +14,8 @@ import { withIdentities } from "../../../codec/cli/line-identity.ts";
 
 /** After a crash, this many commands at most may or may not have been sent. */
 const BATCH = 50;
+/** Before each repeat of a command that the device was too busy for. */
+const BUSY_PAUSES_MS = [50, 250, 1200];
 
 export interface Sending {
   readonly shell: Shell;
@@ -40,12 +43,12 @@ export class CommandSender {
   }
 
   async sendAll(topMode: string): Promise<void> {
-    const { shell, commands } = this.#sending;
+    const { commands } = this.#sending;
     const modes = [topMode];
     for (const [at, command] of commands.entries()) {
       await this.reserve(at);
       this.progress = { accepted: at, sent: at + 1, failed: at };
-      const answer = await sendCommand(shell, command, modes);
+      const answer = await this.#send(command, modes);
       await this.#settle(command, answer);
       await this.#retractIfHidden(command, answer, modes);
       this.progress = { accepted: at + 1, sent: at + 1 };
@@ -61,6 +64,18 @@ export class CommandSender {
     const sent = Math.min(at + BATCH, this.#readPoints.find((point) => point > at) ?? commands.length);
     await change.onProgress?.({ accepted: mechanism.isAtomic ? 0 : at, sent });
     this.#reserved = { sent, until: performance.now() + leaseMs };
+  }
+
+  async #send(command: Command, modes: string[]): Promise<Answer> {
+    const { shell } = this.#sending;
+    let answer = await sendCommand(shell, command, modes);
+    for (const pauseMs of BUSY_PAUSES_MS) {
+      if (answer.isBusy !== true) break;
+      await setTimeout(pauseMs);
+      await this.reserve(this.progress.accepted);
+      answer = await sendCommand(shell, command, modes);
+    }
+    return answer;
   }
 
   /** Throws unless the next command may follow. */
@@ -91,7 +106,7 @@ export class CommandSender {
     if (read === undefined || tookEffect(command, read.tree)) return;
     const { text, shown, reason } = command.retraction;
     await this.reserve(this.progress.accepted);
-    const { kind, output } = await sendCommand(shell, { ...command, text, shown }, modes);
+    const { kind, output } = await this.#send({ ...command, text, shown }, modes);
     if (kind !== "accepted") throw refusal(shell, shown, output);
     this.progress = { ...this.progress, isRefused: true };
     const finding = `no error, but it does not show the line, so Tenure sent ${JSON.stringify(shown)}`;

@@ -8,6 +8,8 @@ import { sessionCommands } from "./session-commands.ts";
 export interface Answer extends Reply {
   /** `unknown`: the profile does not know the output, so a read must decide. */
   readonly kind: "accepted" | "refused" | "unknown" | "wrong-mode";
+  /** It was refused, and may be sent again from the same mode. */
+  readonly isBusy?: boolean;
 }
 
 /** `modes` are the current ones, outermost first. The output is one line, without the command's secret. */
@@ -18,6 +20,8 @@ export async function sendCommand(shell: Shell, command: Command, modes: string[
     ? await sendBlock(shell, text)
     : await shell.send(text, { shown, secrets, timeout: "commit", until: shell.isPrompt });
   const output = deviceText(withoutCaret(reply.output), secrets);
+  if (rowsOf(reply.output).some((row) => matchesAny(shell.rules.busy, row)))
+    return { ...reply, kind: "refused", output, isBusy: shell.modeOf(reply.prompt) === modes.at(-1) };
   if (hasKnownError(shell, reply.output)) return { ...reply, kind: "refused", output };
   const prompt = await leaveUnplannedMode(shell, command, reply.prompt, modes);
   const isKnown = isHarmless(shell, reply.output);

@@ -1,9 +1,12 @@
 /** A real FRR router that returns to a known configuration, whatever a trial did to it. */
+import { setTimeout as pause } from "node:timers/promises";
 import { startFrr } from "../frr-releases.ts";
 import { openVtysh } from "../vtysh-session.ts";
 
 /** Only bounds the wait for a prompt: a command returns as soon as the router answers. */
 const HANG_MS = 20_000;
+/** FRR 10.3 may answer a line before it releases that line's lock. It then refuses the next without running it. */
+const OWN_LOCK = "% command failed, could not lock running DS";
 
 export class TrialRouter {
   readonly #release: string;
@@ -27,6 +30,13 @@ export class TrialRouter {
 
   /** In the present mode. Returns the router's answer. */
   async send(command: string): Promise<string> {
+    const answer = await this.#exchange(command);
+    if (!answer.includes(OWN_LOCK)) return answer;
+    await pause(250);
+    return this.#exchange(command);
+  }
+
+  async #exchange(command: string): Promise<string> {
     // Some values send a daemon into an endless loop. Stopping the router also ends vtysh.
     const timer = setTimeout(() => void this.#router.stop(), HANG_MS);
     try {
