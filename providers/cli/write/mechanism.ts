@@ -59,8 +59,14 @@ export async function enter(shell: Shell, command: string, expected = ""): Promi
   throw refusal(shell, command, answer, /\block/iu.test(output) ? "LockDenied" : "DeviceRejected");
 }
 
-export function hasKnownError({ rules }: Shell, output: string): boolean {
-  return rowsOf(output).some((row) => matchesAny(rules.errors, row) && !matchesAny(rules.warnings, row));
+export function hasKnownError(shell: Shell, output: string): boolean {
+  const { errors, warnings } = shell.rules;
+  const isError = (row: string): boolean => matchesAny(errors, row) && !matchesAny(warnings, row);
+  return hasBusyError(shell, output) || rowsOf(output).some(isError);
+}
+
+export function hasBusyError({ rules }: Shell, output: string): boolean {
+  return rowsOf(output).some((row) => matchesAny(rules.busy, row));
 }
 
 /** The row that points at the wrong word means nothing in a message of one line. */

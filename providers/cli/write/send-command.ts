@@ -2,7 +2,7 @@
 import type { Command } from "../../../plan/cli/commands.ts";
 import { deviceText } from "../../transport/device-text.ts";
 import { type Reply, type Shell, matchesAny, rowsOf } from "../shell.ts";
-import { hasKnownError, refusal, withoutCaret } from "./mechanism.ts";
+import { hasBusyError, hasKnownError, refusal, withoutCaret } from "./mechanism.ts";
 import { sessionCommands } from "./session-commands.ts";
 
 export interface Answer extends Reply {
@@ -20,9 +20,10 @@ export async function sendCommand(shell: Shell, command: Command, modes: string[
     ? await sendBlock(shell, text)
     : await shell.send(text, { shown, secrets, timeout: "commit", until: shell.isPrompt });
   const output = deviceText(withoutCaret(reply.output), secrets);
-  if (rowsOf(reply.output).some((row) => matchesAny(shell.rules.busy, row)))
-    return { ...reply, kind: "refused", output, isBusy: shell.modeOf(reply.prompt) === modes.at(-1) };
-  if (hasKnownError(shell, reply.output)) return { ...reply, kind: "refused", output };
+  if (hasKnownError(shell, reply.output)) {
+    const isBusy = hasBusyError(shell, reply.output) && shell.modeOf(reply.prompt) === modes.at(-1);
+    return { ...reply, kind: "refused", output, isBusy };
+  }
   const prompt = await leaveUnplannedMode(shell, command, reply.prompt, modes);
   const isKnown = isHarmless(shell, reply.output);
   const mode = shell.modeOf(prompt);
