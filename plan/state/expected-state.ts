@@ -20,12 +20,22 @@ export function belongsTo({ interfaces, sessions }: Subjects, table: TableName, 
   return table.startsWith("bgp") ? sessions.includes(of) : interfaces.some((name) => isPartOf(of, name));
 }
 
-/** `Gi0/1.10` is a part of `GigabitEthernet0/1`: tables of neighbors abbreviate names. */
+/** `Gi0/1.10` is a part of `GigabitEthernet0/1`. */
 function isPartOf(shown: string, name: string): boolean {
+  const full = spelledLike(shown, name);
+  return full === name || full.startsWith(`${name}.`);
+}
+
+/** Unit 0 counts as the interface itself: it has no row of its own. */
+export function isSameInterface(shown: string, name: string): boolean {
+  return [name, `${name}.0`].includes(spelledLike(shown, name));
+}
+
+/** Tables of neighbors abbreviate names. */
+function spelledLike(shown: string, name: string): string {
   const [, type = "", number = ""] = /^([A-Z][A-Za-z-]+)(\d.*)$/u.exec(shown) ?? [];
   const [, fullType = ""] = /^([A-Za-z-]+)\d/u.exec(name) ?? [];
-  const full = type !== "" && fullType.startsWith(type) ? fullType + number : shown;
-  return full === name || full.startsWith(`${name}.`);
+  return type !== "" && fullType.startsWith(type) ? fullType + number : shown;
 }
 
 /** A pattern names a table, a key, the first word of a key, or the session or interface that a row depends on. */

@@ -1,4 +1,5 @@
 /** The neighbors, sessions and routes that a change has brought. Its revert takes them away, which is no loss. */
+import { isSameInterface } from "./expected-state.ts";
 import { type RowName, type StateRow, type StateTable, type TableName, isPrefixTable, isUp } from "./tables.ts";
 
 /** Each is compared with every row, and listed in the review. */
@@ -20,7 +21,9 @@ export function gainedRows(before: readonly StateTable[], after: readonly StateT
 /** Is the row the gain itself, a neighbor on a gained interface, or a prefix count of a gained BGP session? */
 export function covers(gain: RowName, table: TableName, row: StateRow): boolean {
   if (isSameRow(gain, { table, key: row.key })) return true;
-  return row.of === gain.key && gain.table === (isPrefixTable(table) ? "bgp" : "interfaces");
+  if (row.of === undefined) return false;
+  if (isPrefixTable(table)) return gain.table === "bgp" && row.of === gain.key;
+  return gain.table === "interfaces" && isSameInterface(row.of, gain.key);
 }
 
 export function isSameRow(a: RowName, b: RowName): boolean {

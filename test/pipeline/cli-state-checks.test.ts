@@ -186,6 +186,25 @@ test("a revert may lose new routes, whether the witnesses of an earlier check ga
 });
 
 test.each([
+  ["are no gain if it has lost a neighbor", "k", {}, false],
+  ["are a gain if that check excepts the lost neighbor", "l", { except: ["192.0.2.7"] }, true],
+])("the new routes of an earlier check's witness %s", async (_, name, exceptions, isGain) => {
+  const router = await added(`${name}1`, "");
+  const text = "ntp server 192.0.2.10";
+  const isUndrained = () => router.device.text().includes(text) && !router.device.text().includes(CHANGE);
+  await added(`${name}2`, "", (line, run) => {
+    if (line === "show ip ospf neighbor") return isUndrained() ? run() : neighbor(7);
+    return answersRoutes(() => ospfRoutes(isUndrained() ? 500 : 0))(line, run);
+  });
+  const drainedCheck = { ...CHECK, witnesses: [`${name}2`], ...exceptions };
+  const steps = [DRAINED[0], { load: { text } }, drainedCheck, UNDRAIN, CHECK];
+  const { plan, state } = await site.apply(await lab.create({ each: `${name}1`, steps }));
+  expect(state).toBe("applied");
+  const review = await lab.ok(`plan show ${(await lab.plan(`plan revert ${plan}`)).plan}`);
+  expect(review.includes(`brought up on ${name}2: routes from ospf`)).toBe(isGain);
+});
+
+test.each([
   ["had such routes all along", "i", () => ospfRoutes(500)],
   ["refused its routes during the procedure", "j", () => REFUSAL],
 ])("a revert ignores the router's new routes, but not the loss on a witness that %s", async (_, name, answer) => {

@@ -143,7 +143,7 @@ export const cliRules = z.object({
       untested: z.boolean().exactOptional().describe("The first write needs a passed device test."),
       portTickets: cliPortTickets,
       errors: regExps.describe("Output with which the device refuses a configuration command."),
-      busy: regExps.describe("Errors that may pass in a moment. The command is sent up to three more times."),
+      busy: regExps.describe("Errors that may pass in a moment. A configuration line is sent up to three more times."),
       warnings: regExps.describe("Harmless output of a configuration command. The write continues without a read."),
       fillsBlocks: z
         .boolean()

@@ -91,7 +91,7 @@ async function afterCheck(
   const until = progress.attempt?.until ?? Date.now() + step.settleSeconds * 1000;
   if ((failures.length > 0 || isRecovering) && Date.now() < until) return { ...progress, attempt: { until } };
   const hasPassed = failures.length === 0;
-  const checked = { ...progress, gains: await gainsAfterCheck(store, run, { reads, hasPassed }) };
+  const checked = { ...progress, gains: await gainsAfterCheck(store, run, { step, reads, hasPassed }) };
   if (hasPassed) return nextTask(checked);
   return failed({ ...run, progress: checked }, failureOf(run, "check-failed", failures.join("; ")));
 }

@@ -30,6 +30,10 @@ export interface CheckResult {
   readonly report: readonly string[];
 }
 
+interface DeviceResult extends CheckResult {
+  readonly device: string;
+}
+
 const REPORT_LINES = 40;
 
 export function checkedDevices(steps: readonly Step[]): readonly string[] {
@@ -38,21 +42,56 @@ export function checkedDevices(steps: readonly Step[]): readonly string[] {
 
 /** No count is recorded as a gain under a drain, so a later check also reads the witnesses of the earlier ones. */
 export function devicesToRead(run: ProcedureRun, step: CheckStep): readonly string[] {
+  return checkedDevices([step, ...earlierChecks(run)]);
+}
+
+function earlierChecks(run: ProcedureRun): readonly CheckStep[] {
   const earlier = isDrainedNow(run) ? [] : presentSteps(run).slice(0, run.progress.reached);
-  return checkedDevices([step, ...earlier]);
+  return earlier.filter((step) => step.kind === "check");
 }
 
 export async function checkState(
   store: GraphStore,
   run: ProcedureRun,
-  { devices, except }: CheckStep,
+  step: CheckStep,
   reads: List<StateOutcome>,
 ): Promise<CheckResult> {
+  const results = await deviceResults(store, run, step, reads);
+  return {
+    failures: results.flatMap(({ failures }) => failures),
+    isRecovering: results.some(({ isRecovering }) => isRecovering),
+    report: shortened(results.flatMap(({ report }) => report)),
+  };
+}
+
+/** The ids of the devices that only earlier checks name, and that such a check would now fail or wait for. */
+export async function unsettledWitnesses(
+  store: GraphStore,
+  run: ProcedureRun,
+  step: CheckStep,
+  reads: List<StateOutcome>,
+): Promise<ReadonlySet<string>> {
+  const checked = new Set(checkedDevices([step]));
+  const results: DeviceResult[] = [];
+  for (const earlier of earlierChecks(run)) {
+    const devices = earlier.devices.filter(({ device }) => !checked.has(device));
+    if (devices.length > 0) results.push(...(await deviceResults(store, run, { ...earlier, devices }, reads)));
+  }
+  const unsettled = results.filter(({ failures, isRecovering }) => failures.length > 0 || isRecovering);
+  return new Set(unsettled.map(({ device }) => device));
+}
+
+async function deviceResults(
+  store: GraphStore,
+  run: ProcedureRun,
+  { devices, except }: CheckStep,
+  reads: List<StateOutcome>,
+): Promise<readonly DeviceResult[]> {
   const baseline = await loadList(store, presentDrainedRead(run) ?? run.progress.baseline ?? []);
   const now = await loadList(store, reads);
   const movesOthers = checksDrain(run);
   const drainedNow = await drainedDevices(store, run);
-  const results: CheckResult[] = [];
+  const results: DeviceResult[] = [];
   for (const { device, name, gained } of devices) {
     const isOwn = (read: StateOutcome): boolean => read.device === device;
     const before = await tablesRead(store, baseline.find(isOwn));
@@ -61,16 +100,13 @@ export async function checkState(
     const mayMovePaths = movesOthers || drainedNow.has(device);
     const comparison = compareTables(before.tables, after.tables, { except, gained, expected, mayMovePaths });
     results.push({
+      device,
       failures: stateFailures(comparison).map((text) => visibleText(`${name}: ${text}`)),
       isRecovering: comparison.changes.some(hasFallen),
       report: comparisonLines(`State of ${name}`, comparison),
     });
   }
-  return {
-    failures: results.flatMap(({ failures }) => failures),
-    isRecovering: results.some(({ isRecovering }) => isRecovering),
-    report: shortened(results.flatMap(({ report }) => report)),
-  };
+  return results;
 }
 
 /** Whether the last change before this check is a part of a drain or an undrain, which moves the paths of other routers too. */

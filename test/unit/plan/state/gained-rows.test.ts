@@ -40,11 +40,21 @@ test.each(["*", "lldp"])("a gain named %s covers no other row", (key) => {
   expect(losses(before, [table("lldp", {})], [{ table: "lldp", key }])).toEqual(["LLDP neighbor a: present -> absent"]);
 });
 
-test("a gained interface covers a neighbor that came up on it later", () => {
-  const before = [table("interfaces", { eth1: "up" }), neighbor("ospf", "eth1")];
-  const after = [table("interfaces", { eth1: "down" }), table("ospf", {})];
-  expect(losses(before, after, [{ table: "interfaces", key: "eth1" }])).toEqual([]);
+test.each([
+  ["eth1", "eth1"],
+  ["GigabitEthernet0/1", "Gi0/1"],
+  ["Ethernet1", "Et1"],
+  ["ge-0/0/0", "ge-0/0/0.0"],
+])("the gained interface %s covers a neighbor that came up later on %s", (key, shown) => {
+  const before = [table("interfaces", { [key]: "up" }), neighbor("ospf", shown)];
+  const after = [table("interfaces", { [key]: "down" }), table("ospf", {})];
+  expect(losses(before, after, [{ table: "interfaces", key }])).toEqual([]);
   expect(losses(before, after, [])).toHaveLength(2);
+});
+
+test.each(["Gi0/1.20", "Gi0/10", "Te0/1"])("a gained GigabitEthernet0/1 does not cover a neighbor on %s", (shown) => {
+  const gained = [{ table: "interfaces", key: "GigabitEthernet0/1" }];
+  expect(losses([neighbor("ospf", shown)], [table("ospf", {})], gained)).toHaveLength(1);
 });
 
 test("a gained interface does not cover its subinterfaces", () => {
