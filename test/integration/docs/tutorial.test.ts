@@ -61,7 +61,7 @@ async function follow(guide: string, setup: string, folder = ""): Promise<void> 
 const WITH_TENURE = `export PATH='${join(packageRoot, "bin")}:${dirname(process.execPath)}':"$PATH"\n`;
 
 test("getting started reaches an applied commit within 15 commands, and undoes it", async () => {
-  const page = readFileSync(join(packageRoot, "docs/getting-started.md"), "utf8");
+  const page = readFileSync(join(packageRoot, "docs/tutorial.md"), "utf8");
   expect(page.split("## Check it")[0].match(/^ *(npm|tenure|git) /gmu).length).toBeLessThanOrEqual(15);
   const [folder, home] = [testFolder(), testFolder()];
   writeFileSync(join(home, "gitconfig"), "[user]\nname = engineer\nemail = engineer@example.net\n");

@@ -1,0 +1,87 @@
+/** The lab of the tutorial: `tenure simulate`, `tenure up` and a shell in a Git repository. It ends with the test. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, realpathSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { text } from "node:stream/consumers";
+import { onTestFinished } from "vitest";
+import { packageRoot } from "../../../runtime/package-root.ts";
+import { testFolder } from "../graph-bodies.ts";
+import type { Output } from "./output.ts";
+
+export interface Lab {
+  /** The home directory, which output shows as `~`. */
+  readonly home: string;
+  /** The working directory. */
+  readonly folder: string;
+  /** An `export` or `cd` also holds for later commands. */
+  run(command: string): Promise<Output>;
+  restartServer(): Promise<void>;
+}
+
+/** `control DEVICE METHOD PATH [BODY]` calls the control API of a simulated device. */
+const CONTROL = `control() {
+  url=$(awk -v name="$1" '$1 == name { print $NF }' "$HOME/devices.txt")
+  curl --silent --show-error --fail-with-body --noproxy '*' -X "$2" \${4:+--data-binary "$4"} "$url$3"
+}`;
+
+export async function startLab(devices: string): Promise<Lab> {
+  const home = realpathSync(testFolder());
+  const folder = join(home, "net");
+  mkdirSync(folder);
+  writeFileSync(
+    join(home, ".gitconfig"),
+    "[user]\nname = operator1\nemail = operator1@example.net\n[init]\ndefaultBranch = main\n",
+  );
+  const env = {
+    ...process.env,
+    PATH: [join(packageRoot, "bin"), dirname(process.execPath), process.env["PATH"]].join(":"),
+    HOME: home,
+    TZ: "UTC",
+    TENURE_HOME: join(home, ".local", "state", "tenure"),
+    TENURE_ACTOR: "operator1",
+    TEMPORAL_ADDRESS: undefined,
+  };
+  const settings = [CONTROL];
+  const shell = (script: string) =>
+    spawn("bash", ["-c", [...settings, script].join("\n")], { cwd: folder, env, stdio: ["ignore", "pipe", "pipe"] });
+  const startServer = () => keepRunning(shell("exec tenure up 2>&1"), "tenure: ready");
+
+  const control = devices.includes("--shell") ? "" : "--control";
+  const starting = keepRunning(shell(`exec tenure simulate ${control} ${devices} 2>&1`), "Simulating");
+  let [server] = await Promise.all([startServer(), starting]);
+  writeFileSync(join(home, "devices.txt"), (await starting).output);
+
+  return {
+    home,
+    folder,
+    async run(command) {
+      const child = shell(command);
+      const [out, err] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
+      if (/^(?:export|unset|cd) /u.test(command)) settings.push(command);
+      return { code: child.exitCode, out: out.replaceAll(home, "~"), err: err.replaceAll(home, "~") };
+    },
+    async restartServer() {
+      await server.stop();
+      server = await startServer();
+    },
+  };
+}
+
+/** Resolves when the program has printed `ready`. */
+export function keepRunning(child, ready: string): Promise<{ readonly output: string; stop(): Promise<void> }> {
+  const exited = once(child, "exit");
+  const stop = async () => {
+    child.kill("SIGINT");
+    await exited;
+  };
+  onTestFinished(stop);
+  let output = "";
+  return new Promise((resolve, reject) => {
+    child.stdout.setEncoding("utf8").on("data", (chunk) => {
+      output += chunk;
+      if (output.includes(ready)) resolve({ output, stop });
+    });
+    child.once("close", () => reject(new Error(`The program ended before "${ready}":\n${output}`)));
+  });
+}
