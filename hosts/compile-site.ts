@@ -1,7 +1,7 @@
 /**
  * The site compiler: a site model (services, roles, writers of launchd labels) becomes the goal file of one host, in the
  * form of the tendcf contract. Inputs are merged by rules that nobody has to guess: where the contract leaves one open,
- * the choice is marked `Open choice` at its spot and stands with its other reading in docs/decisions/0050-site-compiler.md.
+ * the choice is marked `Open choice`, and docs/development/design/site-compiler.md lists it with its alternative.
  */
 import { type Diagnostic, type Result, failure, ok } from "../model/diagnostic.ts";
 import type { ContractSchemas } from "./contract-schemas.ts";

@@ -5,7 +5,7 @@
  * Times are database revisions: a row or edge holds from `valid_from` on and before `valid_to` (`OPEN_END` while it
  * stands), so that one condition selects the whole graph of any revision. `form` is the canonical JSON of the thing,
  * or `#` and the digest of the document that holds it where it is long (`stored-text.ts`). What is not an edge here and
- * could be, and why, stands in docs/decisions/0020-stored-edges.md.
+ * could be, and why, stands in docs/development/design/store.md.
  */
 
 export interface Migration {

@@ -1,6 +1,6 @@
 /**
  * The put: from the previous puts, the next documents and the present state to a proposal. It reads only through
- * `PresentState` and writes nothing. docs/development/put.md defines its terms.
+ * `PresentState` and writes nothing. docs/development/design/put.md defines its terms.
  */
 import { type Result, mapOk } from "../../model/diagnostic.ts";
 import { withPauses } from "../../model/steps.ts";

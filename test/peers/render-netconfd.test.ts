@@ -104,7 +104,7 @@ function differences(desired: DataTree, observed: DataTree, defaultsMode: Mode):
 }
 
 /**
- * The orders that netconfd can apply (docs/development/protocols.md).
+ * The orders that netconfd can apply (docs/development/design/protocols.md).
  * It moves nothing, and finds no anchor by key or among the nodes of the same edit.
  * So existing entries keep their order, and a new one follows the first value of a leaf-list, or comes first in a list from which
  * another entry is deleted.

@@ -32,7 +32,7 @@ describe.each([
   }
 });
 
-test("the logins and reads of an apply are those that decision 0163 lists", async () => {
+test("the logins and reads of an apply are those that design/transactions.md lists", async () => {
   const counts: Record<string, string> = {};
   for (const cell of allCells([NO_FAULT]).filter(({ kind }) => kind.name.startsWith("netconf"))) {
     const { requests } = (await harness.run(cell)).devices[0]!;

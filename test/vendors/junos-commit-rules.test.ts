@@ -1,4 +1,4 @@
-/** What the Junos mappings write, against Juniper's commit rules. See docs/development/resources.md. */
+/** What the Junos mappings write, against Juniper's commit rules. See docs/development/design/families.md. */
 import { existsSync, readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { KINDS } from "../../resources/families.ts";

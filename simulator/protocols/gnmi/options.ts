@@ -1,6 +1,6 @@
 import { z } from "zod";
 
-/** docs/development/protocols.md describes each. */
+/** docs/development/simulator.md describes each. */
 export const gnmiOptionsSchema = z.strictObject({
   port: z.int().min(0).max(65_535).default(0),
   security: z.enum(["tls", "mutual-tls", "plaintext"]).default("tls"),

@@ -43,7 +43,7 @@ test("every source path that a page names exists", () => {
   );
 });
 
-test.each(["docs", "docs/decisions"])("the index of %s lists every page", (folder) => {
+test.each(["docs", "docs/development/design"])("the index of %s lists every page", (folder) => {
   const index = join(folder, "README.md");
   const listed = [index, ...linksOf(index).map(({ file }) => file)];
   expect([...PAGES.keys()].filter((page) => dirname(page) === folder && !listed.includes(page))).toEqual([]);

@@ -1,4 +1,4 @@
-/** Choices that the contract leaves open are marked in the code and told in decision 0050: the same ones. */
+/** Choices that the contract leaves open are marked in the code and listed in the design note: the same ones. */
 import { readFileSync, readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 
@@ -11,8 +11,8 @@ test("every open choice has its mark and its row", () => {
     [...text.matchAll(/\/\/ Open choices? (.*)\.$/gm)].map(([, names]) => names ?? ""),
   );
   const marked = marks.flatMap((names) => [...names.matchAll(/`([a-z-]+)`/g)].map(([, name]) => name));
-  const decision = readFileSync(new URL("docs/decisions/0050-site-compiler.md", root), "utf8");
-  const told = [...decision.matchAll(/^\| `([a-z-]+)` \|/gm)].map(([, name]) => name);
+  const note = readFileSync(new URL("docs/development/design/site-compiler.md", root), "utf8");
+  const told = [...note.matchAll(/^\| `([a-z-]+)` \|/gm)].map(([, name]) => name);
   expect(marked.length).toBeGreaterThan(10);
   expect([...marked].sort()).toEqual([...told].sort());
 });
