@@ -1,6 +1,6 @@
 /**
  * Which lines of a dialect are filters and BGP peers. Each string is a regular expression over a line and its blocks,
- * joined by ` > `. `docs/reference/dialect-order.md` lists the named groups.
+ * joined by ` > `. `docs/reference/dialects.md` lists the named groups.
  */
 export interface PolicySource {
   readonly filters: readonly FilterSource[];

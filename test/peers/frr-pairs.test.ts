@@ -10,7 +10,7 @@ import { eventually } from "../support/eventually.ts";
 
 const DAEMONS = ["zebra", "staticd", "ospfd", "isisd", "bgpd"];
 const IS_LONG = process.env["TENURE_TEST_LONG"] !== undefined;
-// FRR 8.4 crashes on a new prefix list at pair 65, also without Tenure: see docs/reference/dialect-hidden-state.md.
+// FRR 8.4 crashes on a new prefix list at pair 65, also without Tenure: see docs/guides/frr.md.
 const PAIRS = IS_LONG ? 60 : 8;
 
 describe.skipIf(lacksRouters).each(IS_LONG ? FRR_RELEASES : ["8.4"])("FRR %s", (release) => {

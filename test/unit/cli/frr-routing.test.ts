@@ -1,5 +1,4 @@
 /** The FRR profile outside BGP. `test/peers/frr-patterns.test.ts` compares it with real routers. */
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { dialectOf } from "../../../codec/cli/dialect.ts";
 import { commandsBetween } from "../../../plan/cli/commands.ts";
@@ -9,9 +8,6 @@ import { valueOf } from "../../support/results.ts";
 
 const { schema, read } = await cliModel("frr");
 const dialect = dialectOf(schema);
-
-const manual = readFileSync(new URL("../../../docs/reference/frr-routing.md", import.meta.url), "utf8");
-const spellings = [...manual.matchAll(/^\| (both|[\d.]+) \| `(.+)` \| `(.+)` \|$/gmu)];
 
 /** The last row of the prediction. */
 function outcome(release, typed) {
@@ -28,12 +24,31 @@ function sent(before, after) {
     .join("; ");
 }
 
-test("the manual's spellings give the lines that it shows", () => {
-  expect(spellings.length).toBeGreaterThan(10);
-  for (const [, release, typed, stored] of spellings) {
-    for (const each of release === "both" ? ["8.4", "10.3"] : [release])
-      expect(outcome(each, typed)).toBe(`+ ${stored}`);
-  }
+test.each([
+  ["both", "ip route 10.8.0.0 255.255.0.0 null0 1", "ip route 10.8.0.0/16 Null0"],
+  ["both", "ip route 10.7.7.7/16 192.0.2.1 9 vrf red tag 4", "vrf red > ip route 10.7.0.0/16 192.0.2.1 tag 4 9"],
+  ["both", "int e1 vrf red > ip pim sm", "interface e1 > ip pim"],
+  ["both", "router ospf > passive-interface e1", "interface e1 > ip ospf passive"],
+  ["both", "router ospf > redistribute conn metric-type 2", "router ospf > redistribute connected"],
+  ["both", "router ospf6 > interface e1 area 0", "interface e1 > ipv6 ospf6 area 0"],
+  ["both", "router ospf6 > router-id 192.0.2.1", "router ospf6 > ospf6 router-id 192.0.2.1"],
+  [
+    "both",
+    "router isis A > lsp-gen-interval 1",
+    "router isis A > lsp-timers gen-interval 1 refresh-interval 900 max-lifetime 1200",
+  ],
+  [
+    "both",
+    "interface e1 > evpn mh es-sys-mac 02:00:00:00:00:AB",
+    "interface e1 > evpn mh es-sys-mac 02:00:00:00:00:ab",
+  ],
+  ["8.4", "ip pim rp 192.0.2.1", "ip pim rp 192.0.2.1 224.0.0.0/4"],
+  ["10.3", "ip pim rp 192.0.2.1", "router pim > rp 192.0.2.1 224.0.0.0/4"],
+  ["10.3", "interface e1 > link-params > max-bw 1250000", "interface e1 > link-params > max-bw 1.25e+06"],
+  ["10.3", "interface e1 > link-params > admin-grp 0x0A", "interface e1 > link-params > admin-grp 0xa"],
+  ["10.3", "interface e1 > link-params > packet-loss 0.5", "interface e1 > link-params > packet-loss 0.500000"],
+])("on %s, %j is stored in FRR's spelling", (release, typed, stored) => {
+  for (const each of release === "both" ? ["8.4", "10.3"] : [release]) expect(outcome(each, typed)).toBe(`+ ${stored}`);
 });
 
 test.each([

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { loadProfile } from "../../../client/cli/offline/profile-file.ts";
 import { sessionCommands } from "../../../providers/cli/write/session-commands.ts";
 
-const PAGE = "docs/campus/command-authorization.md";
+const PAGE = "docs/reference/tacacs-commands.md";
 const PROFILES = ["cisco-ios-cli", "arista-eos-cli", "cisco-nxos-cli", "cisco-iosxr-cli"];
 
 /** The commands at any depth of a profile's field. */

@@ -5,11 +5,9 @@ import { PROPERTIES } from "../../../codec/cli/pattern.ts";
 import { commandLines, commandsBetween } from "../../../plan/cli/commands.ts";
 import { ownDialect, replayed } from "../../support/cli/transcript.ts";
 
-const pages = ["dialects", "dialect-commands"]
-  .map((name) => readFileSync(`docs/reference/${name}.md`, "utf8"))
-  .join("");
-const examples = Array.from(pages.matchAll(/```patterns\n([^`]*)```\n```(\w+)\n([^`]*)\n```/gu), (match) => ({
-  heading: pages
+const page = readFileSync("docs/reference/dialects.md", "utf8");
+const examples = Array.from(page.matchAll(/```patterns\n([^`]*)```\n\n```(\w+)\n([^`]*)\n```/gu), (match) => ({
+  heading: page
     .slice(0, match.index)
     .match(/^#+ .*/gmu)
     .at(-1),
@@ -40,5 +38,5 @@ test.each(examples.filter(({ kind }) => kind === "change"))(
 test("every property has an example, and every type is listed", () => {
   const used = new Set(examples.flatMap(({ patterns }) => patterns.match(/(?<=%)[\w-]+/gu)));
   expect(Object.keys(PROPERTIES).filter((name) => !used.has(name))).toEqual([]);
-  expect([...BUILT_IN_TYPES.keys()].filter((name) => !pages.includes(`\`${name}\``))).toEqual([]);
+  expect([...BUILT_IN_TYPES.keys()].filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
 });
