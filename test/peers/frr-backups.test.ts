@@ -1,4 +1,4 @@
-/** The steps of docs/backups.md on a real FRR router. */
+/** The steps of docs/guides/backups.md on a real FRR router. */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

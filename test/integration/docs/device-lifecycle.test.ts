@@ -1,4 +1,4 @@
-/** Runs the life-cycle commands of docs/devices.md, and checks the rules that it states. */
+/** Runs the commands of docs/guides/replace-or-retire.md on devices that the guides' lab cannot provide, such as upgraded ones. */
 import { readFileSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -31,7 +31,7 @@ beforeAll(async () => {
 });
 afterAll(() => site.stop());
 
-const PAGE = readFileSync(join(packageRoot, "docs", "devices.md"), "utf8");
+const PAGE = readFileSync(join(packageRoot, "docs", "guides", "replace-or-retire.md"), "utf8");
 const system = (content: string): string => `<system xmlns="urn:tenure:demo:system">${content}</system>`;
 const UNOWNED =
   "<hostname>old</hostname><dns-server>b</dns-server><dns-server>a</dns-server><management><shared-secret>not a real one</shared-secret></management>";
@@ -53,17 +53,27 @@ async function tenure(expected: number, ...argv: readonly string[]): Promise<str
 const planOf = async (...argv: readonly string[]): Promise<PlanSummary> =>
   JSON.parse(await tenure(0, ...argv, "--json")) as PlanSummary;
 
-/** Runs one code block of a section with `values` for its placeholders. `# shows TEXT` and `# exits with N` are assertions. */
-async function follow(heading: string, block: number, values: Readonly<Record<string, string>>): Promise<string> {
+/** The commands of one example in a section of the page. */
+function commandsOf(heading: string, block: number): readonly string[] {
   const section = PAGE.split("\n## ").find((each) => each.startsWith(heading))!;
+  const example = [...section.matchAll(/```(?:sh|console)\n(.*?)\n```/gsu)][block]![1]!;
+  return [...example.matchAll(/^(?:\$ )?tenure (.*)/gmu)].map(([, command]) => command!);
+}
+
+/** Runs `commands` with `values` for their names and placeholders. Each must print the text at its place in `shown`. */
+async function follow(
+  commands: readonly string[],
+  values: Readonly<Record<string, string>>,
+  shown: readonly string[],
+): Promise<string> {
+  expect(commands).toHaveLength(shown.length);
   let [last, all] = ["", ""];
-  for (const line of [...section.matchAll(/```sh\n(.*?)\n```/gsu)][block]![1]!.split("\n")) {
+  for (const [index, command] of commands.entries()) {
     const [, PLAN, DIGEST] = /plan approve (\S+) --digest (\w+)/u.exec(last) ?? [];
     const known: Readonly<Record<string, string | undefined>> = { ...values, PLAN, DIGEST };
-    const words = [...line.split("#")[0]!.matchAll(/"\$?([^"]*)"|\S+/gu)].map(([bare, quoted]) => quoted ?? bare);
-    const argv = words.slice(1).map((word) => known[word] ?? word);
-    last = await tenure(Number(/# exits with (\d)/u.exec(line)?.[1] ?? 0), ...argv);
-    expect(last, line).toContain((/# shows (.*)/u.exec(line)?.[1] ?? "").replace("r1", values["r1"]!));
+    const words = [...command.matchAll(/"\$?([^"]*)"|\S+/gu)].map(([bare, quoted]) => quoted ?? bare);
+    last = await tenure(0, ...words.map((word) => known[word] ?? word));
+    expect(last, command).toContain(shown[index]);
     all += last;
   }
   return all;
@@ -95,7 +105,7 @@ describe.concurrent("the guides", () => {
     await applied(mtu(name, [name]));
     await old.setNetwork("unreachable");
     const spare = await site.start(name, { modules, initialConfigXml: system("<hostname>factory</hostname>") });
-    const values = { r1: name, ADDRESS: addressOf(spare), HOST_KEY: spare.fingerprint };
+    const values = { "ams-sw1": name, ADDRESS: addressOf(spare), HOST_KEY: spare.fingerprint };
     await tenure(1, "import", name);
     const set = await tenure(0, "device", "set", name, "--address", values.ADDRESS, "--host-key", values.HOST_KEY);
     expect(set).toContain(`tenure import ${name} --keep-desired`);
@@ -104,7 +114,9 @@ describe.concurrent("the guides", () => {
     await tenure(0, "import", name, "--keep-desired");
     expect(await tenure(0, "device", "list", `${name}*`)).not.toContain("in sync");
 
-    await follow("Replace", 0, values);
+    await follow(commandsOf("Replace", 2), values, ["not quarantined"]);
+    await follow(commandsOf("Replace", 0), values, ["if it is new hardware", name]);
+    await follow(commandsOf("Replace", 1), values, ["enforce", `${name}: applied`, "in sync"]);
     expect(elementsOf(spare)).toEqual(elementsOf(old));
     expect(spare.configXml("running")).toContain("<dns-server>b</dns-server><dns-server>a</dns-server>");
     expect((await site.service(name)).status).toMatchObject({ kind: "consistent" });
@@ -145,13 +157,14 @@ describe.concurrent("the guides", () => {
     const hostKey = ssh2.utils.generateKeyPairSync("ecdsa", { bits: 256 }).private;
     const [before] = await site.imported(["up"], { ...CONFIGURED, hostKey });
     await applied(service("contact"));
-    const values = { r1: "up", SERVICES: await file("noc.yaml", service("operator")) };
-    await follow("Upgrade", 0, values);
+    const values = { "ams-pe1": "up", "network/": await file("noc.yaml", service("operator")) };
+    await follow(commandsOf("Upgrade", 0), values, ["in sync", "paused"]);
     const initialConfigXml = before.configXml("running").replaceAll("contact>", "operator>");
     await before.stop();
     const after = await site.start("up", { modules: NEXT_RELEASE, initialConfigXml, hostKey, port: before.port });
-    await follow("Upgrade", 1, values);
-    await follow("Upgrade", 2, values);
+    const afterUpgrade = ["next: tenure import up", "invalid under the new modules", "becomes inconsistent", "managed"];
+    await follow(commandsOf("Upgrade", 1), values, afterUpgrade);
+    await follow(commandsOf("Upgrade", 2), values, ["plan approve", "is applied", "in sync"]);
     expect((await site.service("noc")).status).toMatchObject({ kind: "consistent" });
     expect(after.configXml("running")).toBe(initialConfigXml);
   });
@@ -164,12 +177,13 @@ describe.concurrent("the guides", () => {
     const open = await planOf("set", "gone", "/system/contact", "noc");
     await tenure(0, "device", "pause", "gone");
     for (const device of [gone, peer]) device.clearRpcs();
-    const values = { r1: "gone", SERVICES: await file("shared.yaml", mtu("shared", ["gone", "peer"])) };
+    const services = await file("shared.yaml", mtu("shared", ["gone", "peer"]));
 
-    const output = await follow("Decommission", 0, values);
-    expect(output).toContain("tenure device decommission gone");
+    expect(await tenure(1, "device", "remove", "gone")).toContain("tenure device decommission gone");
+    const shown = ["the configuration is left as it is", "Recorded as revision"];
+    const output = await follow(commandsOf("Retire", 0), { "ams-pe2": "gone" }, shown);
     expect(output).not.toMatch(/in sync|gone: applied/u);
-    expect(await follow("Decommission", 1, values)).toMatch(/shared.yaml:\d+:\d+.*gone was decommissioned/su);
+    expect(await tenure(1, "service", "put", services)).toMatch(/shared.yaml:\d+:\d+.*gone was decommissioned/su);
     expect((await site.plan(open.plan)).staleBecause).toEqual(["device gone was decommissioned"]);
     expect(await site.apply(open)).toMatchObject({ state: "stale" });
     expect([...gone.rpcs(), ...peer.rpcs()]).toEqual([]);
