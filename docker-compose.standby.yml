@@ -1,11 +1,11 @@
-# Adds a standby server, and keeps Tenure's data in the database `tenure` of the same PostgreSQL. See docs/operations.md.
+# Adds a standby server, and keeps Tenure's data in the database `tenure` of the same PostgreSQL. See docs/install.md.
 #
 #   echo COMPOSE_FILE=docker-compose.yml:docker-compose.standby.yml >>.env
 #   docker compose up --detach --build
 
 x-server: &server
   environment:
-    TENURE_POSTGRES_URL: postgres://tenure:${TENURE_POSTGRES_PASSWORD:?see docs/operations.md}@postgres:5432/tenure
+    TENURE_POSTGRES_URL: postgres://tenure:${TENURE_POSTGRES_PASSWORD:?see docs/install.md}@postgres:5432/tenure
   networks: [database, default]
   depends_on:
     tenure-database: { condition: service_completed_successfully }
@@ -26,7 +26,7 @@ services:
       PGHOST: postgres
       PGUSER: temporal
       PGPASSWORD: ${POSTGRES_PASSWORD:?run deploy/create-env.sh}
-      TENURE_POSTGRES_PASSWORD: ${TENURE_POSTGRES_PASSWORD:?see docs/operations.md}
+      TENURE_POSTGRES_PASSWORD: ${TENURE_POSTGRES_PASSWORD:?see docs/install.md}
     volumes: ["./deploy:/deploy:ro,z"]
     networks: [database]
     depends_on:

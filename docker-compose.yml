@@ -1,4 +1,4 @@
-# Tenure with Temporal on PostgreSQL. See docs/operations.md.
+# Tenure with Temporal on PostgreSQL. See docs/install.md.
 #
 #   deploy/create-env.sh
 #   docker compose up --detach --build

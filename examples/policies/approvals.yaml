@@ -1,4 +1,4 @@
-# Enable this with `approval: { policy: approvals.yaml }` in config.yaml. See docs/users.md.
+# Enable this with `approval: { policy: approvals.yaml }` in config.yaml. See docs/guides/users.md.
 kind: approval-policy
 name: two-pairs-of-eyes
 description: Riskier plans need more approvers

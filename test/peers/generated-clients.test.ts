@@ -51,7 +51,7 @@ describePeer("clients generated from the OpenAPI document", missing, () => {
 
   it("Python: generates every route, runs the example of the manual, and tells kinds of runs apart", async () => {
     await run("openapi-python-client", "generate", "--path", "openapi.json", "--meta", "none", "--fail-on-warning");
-    const page = await readFile(new URL("../../docs/integrations.md", import.meta.url), "utf8");
+    const page = await readFile(new URL("../../docs/guides/api-and-agents.md", import.meta.url), "utf8");
     const example = /```python\n(.*?)```/su.exec(page)![1]!;
     const readRuns = await readFile(join(import.meta.dirname, "api-clients", "read_runs.py"), "utf8");
     await writeFile(join(world.folder, "example.py"), example + readRuns);

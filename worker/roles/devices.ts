@@ -78,7 +78,9 @@ export async function deviceWorkers(context: RoleContext, role: DeviceRole): Pro
 /** With another key than the server's, every secret would look like drift. */
 async function openSecrets({ dataFolder, logger }: RoleContext, { link, secretKey }: DeviceRole): Promise<SecretBox> {
   if (link.isRemote && secretVariable("TENURE_SECRET_KEYS") === undefined)
-    throw new Error("a remote device worker needs the server's keys in TENURE_SECRET_KEYS; see docs/operations.md");
+    throw new Error(
+      "a remote device worker needs the server's keys in TENURE_SECRET_KEYS; see docs/guides/run-the-server.md",
+    );
   const secrets = await openSecretBox(dataPaths(dataFolder).secretKeys);
   if (secretKey !== undefined && secrets.keyId !== secretKey)
     throw new Error(

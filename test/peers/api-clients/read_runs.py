@@ -1,5 +1,5 @@
 
-# Continues the example of docs/integrations.md.
+# Continues the example of docs/guides/api-and-agents.md.
 from tenure_client.api.drift_checks import post_drift_checks
 from tenure_client.api.imports import post_imports
 from tenure_client.api.runs import get_runs_by_kind_by_id

@@ -1,4 +1,4 @@
-/** The week of docs/change-week.md, on real Gitea and a virtual clock. Nobody runs `plan approve`. */
+/** The week of docs/guides/change-week.md, on real Gitea and a virtual clock. Nobody runs `plan approve`. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -10,7 +10,7 @@ import { startTeam } from "./gitea-team.ts";
 import { startSharedClock } from "./shared-clock.ts";
 import { DEFINITIONS, addDevices, hourOf, serviceFile, timeOf } from "./week-network.ts";
 
-const PAGE = "docs/change-week.md";
+const PAGE = "docs/guides/change-week.md";
 const POLICY = { kind: "approval-policy", name: "team", groups: { "on-call": ["bob"] }, rules: [{ approvals: 1 }] };
 
 const FIRST_NTP = "Mon 09h: +server 192.0.2.1";

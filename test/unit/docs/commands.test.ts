@@ -8,7 +8,7 @@ import { ROOT, captures, problemsOf } from "./pages.ts";
 const INTRODUCTION = `# Commands
 
 This page is generated from \`--help\`, which also shows examples. \`--json\` and \`--help\` are left out here. See also the
-[exit codes](../operations.md#exit-codes).
+[exit codes](api.md#exit-codes).
 `;
 
 /** The rows of the help's tables, each as a term and its description. */
