@@ -1,4 +1,4 @@
-/** The lab of docs/resources.md. */
+/** The lab of docs/guides/adopt.md. */
 import { join } from "node:path";
 import { packageRoot } from "../../runtime/package-root.ts";
 import type { DemoDevice } from "./simulated-device.ts";

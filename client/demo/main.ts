@@ -96,7 +96,7 @@ async function tourOf(
   if (by === "brownfield")
     return {
       chapters: [brownfieldOpening],
-      guide: { page: "docs/resources.md#adopting-a-running-network", workFolder: folder },
+      guide: { page: "docs/guides/adopt.md", workFolder: folder },
     };
   const fabric = await startFabric(tracked);
   const guide = { page: "examples/maintenance/README.md", routers: Object.values(fabric) };

@@ -151,7 +151,7 @@ const statement = z.strictObject({
 const policy = z.strictObject({
   name,
   statements: listOf(statement, (each) => each.name).describe(
-    "List of [statements](policies.md). The first that accepts or rejects a route decides.",
+    "List of [statements](resources.md#policy-statements). The first that accepts or rejects a route decides.",
   ),
   otherwise: z
     .enum(["reject", "accept", "continue"])

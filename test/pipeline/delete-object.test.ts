@@ -3,7 +3,6 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { readModules } from "../../simulator/simulator-config.ts";
 import { DirectoryLab } from "../support/directory-lab.ts";
 import { type Site, startSite } from "../support/pipeline-site.ts";
-import { expectInManual } from "../support/manual.ts";
 import { ciSet } from "../support/resources/ci-sets.ts";
 
 let site: Site;
@@ -54,7 +53,9 @@ test("export, refresh, rename and revert keep the setting, and a prune then dele
   await lab.delete("acme.yaml");
   const { plan, text } = await lab.put();
   expect(text).toMatch(/also deletes .*unit 50 description/u);
-  expectInManual("docs/resources.md", "### Deleting an object", text);
+  expect(text).toContain("Warning: pe1: VRF acme is removed.\n");
+  expect(text).toContain("Warning: pe1: interface irb.50 is removed.\n");
+  expect(text).toContain("Warning: pe1: this change may cut management access.\n");
   expect(running()).not.toMatch(/acme|10\.50|<name>50/u);
   expect(running()).toContain("10.60.0.1");
   await lab.apply("plan", "revert", plan);

@@ -1,12 +1,11 @@
-/** The examples of docs/services.md and docs/resources.md give the plans that those pages show. */
+/** The plans of a first service, and of the edit that docs/guides/adopt.md shows. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { parseAllDocuments } from "yaml";
 import { packageRoot } from "../../runtime/package-root.ts";
 import { readModules } from "../../simulator/simulator-config.ts";
 import { DirectoryLab } from "../support/directory-lab.ts";
-import { blockAfter, expectInManual } from "../support/manual.ts";
+import { expectInManual } from "../support/manual.ts";
 import { type Site, startSite } from "../support/pipeline-site.ts";
 
 let site: Site;
@@ -15,15 +14,26 @@ beforeAll(async () => {
 });
 afterAll(() => site.stop());
 
-const documentsAfter = (page: string, heading: string) =>
-  parseAllDocuments(blockAfter(page, heading, "yaml")).map((each) => each.toJS());
+const definition = {
+  kind: "definition",
+  name: "port-mtu",
+  version: "1",
+  parameters: { type: "object", properties: { ports: { type: "array" }, mtu: { type: "integer" } } },
+  rules: [{ path: "/interfaces/interface[name='${port}']/mtu", for: "port in params.ports", value: "${params.mtu}" }],
+};
+const service = {
+  kind: "service",
+  name: "uplinks",
+  definition: "port-mtu",
+  targets: ["r1", "r2"],
+  parameters: { ports: ["eth0", "eth1"], mtu: 9000 },
+};
 
-test("the first service, and the values that onRemove: restore would bring back", async () => {
+test("a first service, and the values that onRemove: restore would bring back", async () => {
   await site.imported(["r1", "r2"]);
   const lab = new DirectoryLab(site, "services");
-  const [definition, service] = documentsAfter("docs/services.md", "# Services");
   await lab.write("uplinks.yaml", definition, service);
-  expectInManual("docs/services.md", "# Services", (await lab.put()).text);
+  expect((await lab.put()).text).toMatch(/interface eth1\n {2}\+ +mtu 9000 +\(was default 1500\)/u);
 
   await site.imported(["r3"]);
   await lab.apply("set", "r3", "/interfaces/interface[name=eth0]/mtu", "1400");
@@ -45,5 +55,5 @@ test("the edit of an adopted trunk", async () => {
   await lab.tenure(0, "discover", "sw1", "--out", lab.path);
   await lab.apply("service", "put", lab.path, "--adopt");
   const { text } = await lab.plan("service", "put", example("uplink.yaml"));
-  expectInManual("docs/resources.md", "### Make a change", text);
+  expectInManual("docs/guides/adopt.md", "## Make a change", text);
 });
