@@ -261,8 +261,8 @@ export default {
       name: "no-unresolvable",
       comment: "The import names a file or package that does not exist.",
       severity: "error",
-      // These programs import a client that their test generates.
-      from: { path: ours, pathNot: "^test/peers/api-clients/" },
+      // The first import a client that their test generates, the second packages that are installed on demand.
+      from: { path: ours, pathNot: ["^test/peers/api-clients/", "^scripts/docs/"] },
       to: { couldNotResolve: true },
     },
   ],

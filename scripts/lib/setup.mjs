@@ -33,8 +33,8 @@ export class SetupError extends Error {}
 /**
  * Prepares the clone. `parts`: "packages" (npm), "build" (needs packages), "temporal" (a server program), "tests" (what
  * the tests need besides), "yang" and "ncdiff" (what compilers and compares are measured against), "site" (what the
- * programs of the tendcf contract import). Progress goes to stderr. Throws a SetupError that says what is missing and a
- * way round it.
+ * programs of the tendcf contract import), "docs" (the npm packages of scripts/docs). Progress goes to stderr. Throws a
+ * SetupError that says what is missing and a way round it.
  */
 export async function setUp(parts) {
   requireNode();
@@ -46,6 +46,7 @@ export async function setUp(parts) {
       if (parts.includes("build")) await build();
       if (parts.includes("temporal")) await installTemporal("TEMPORAL_CLI");
       if (parts.includes("tests")) await installTemporal("TEST_SERVER");
+      if (parts.includes("docs")) await installDocsPackages();
       await installPythonPackages(parts);
     },
     { onWait: (pid) => say(`another setup is running (process ${pid ?? "unknown"}); waiting for it`) },
@@ -105,10 +106,22 @@ async function installPackages() {
 
 /** Installed from this lock file, to the end, and with the one native library that an install script provides. */
 function packagesAreCurrent() {
+  return isInstalledFromLock(root) && existsSync(join(root, "node_modules", "lbug", "lbugjs.node"));
+}
+
+function isInstalledFromLock(folder) {
   // npm writes this file last, so it is absent after an installation that was cut off.
-  const installed = modified(join(root, "node_modules", ".package-lock.json"));
-  if (installed === undefined || installed < modified(join(root, "package-lock.json"))) return false;
-  return existsSync(join(root, "node_modules", "lbug", "lbugjs.node"));
+  const installed = modified(join(folder, "node_modules", ".package-lock.json"));
+  return installed !== undefined && installed >= modified(join(folder, "package-lock.json"));
+}
+
+async function installDocsPackages() {
+  const folder = join(root, "scripts", "docs");
+  if (isInstalledFromLock(folder)) return;
+  await step("installing the manual's tools (npm ci in scripts/docs)", async () => {
+    const { code, text } = await npm(["ci", "--ignore-scripts", `--prefix=${folder}`]);
+    if (code !== 0) throw new SetupError(`${tail(text)}\n\nnpm ci failed in scripts/docs (exit code ${code}).`);
+  });
 }
 
 /** npm by the very program that runs us where npm started us, else the one on PATH. */
