@@ -60,7 +60,7 @@ async function follow(guide: string, setup: string, folder = ""): Promise<void> 
 
 const WITH_TENURE = `export PATH='${join(packageRoot, "bin")}:${dirname(process.execPath)}':"$PATH"\n`;
 
-test("getting started reaches an applied commit within 15 commands, and undoes it", async () => {
+test("the tutorial reaches an applied commit within 15 commands, and undoes a good and a bad change", async () => {
   const page = readFileSync(join(packageRoot, "docs/tutorial.md"), "utf8");
   expect(page.split("## Check it")[0].match(/^ *(npm|tenure|git) /gmu).length).toBeLessThanOrEqual(15);
   const [folder, home] = [testFolder(), testFolder()];
@@ -71,13 +71,12 @@ test("getting started reaches an applied commit within 15 commands, and undoes i
 
 test.each([
   ["examples/demo/README.md", "--by-hand"],
-  ["docs/resources.md", "--brownfield"],
+  ["docs/guides/adopt.md", "--brownfield"],
 ])("every command of %s works in the lab", async (name, flag) => {
   const page = readFileSync(join(packageRoot, name), "utf8");
   const output = await start(
     `${WITH_TENURE}exec node '${join(packageRoot, "dist/client/demo/main.js")}' ${flag}`,
     name,
   );
-  const guide = /^## Adopting a running network$.*?^## /msu.exec(page)?.[0] ?? page;
-  await follow(guide, output.match(/^ {2}(cd|export) .*\n/gmu).join(""));
+  await follow(page, output.match(/^ {2}(cd|export) .*\n/gmu).join(""));
 });
