@@ -4,6 +4,7 @@ import { FRR_RELEASES } from "../support/cli/frr-releases.ts";
 import { lacksRouters } from "../support/cli/lab.ts";
 import { proveSubject } from "../support/cli/proof/prove-subject.ts";
 import { SUBJECTS } from "../support/cli/proof/subjects.ts";
+import { testSeed } from "../support/seed.ts";
 
 const isLong = process.env["TENURE_TEST_LONG"] !== undefined;
 
@@ -13,8 +14,10 @@ describe.skipIf(lacksRouters).each(FRR_RELEASES)("FRR %s", (release) => {
 
   test.for(subjects)("sets, changes and removes lines of $name as predicted", { timeout: 900_000 }, async (subject) => {
     const modes = subject.modes.filter(isOnRelease);
-    const slice = { ...subject, modes: modes.slice(0, 1) };
-    const proof = await (isLong ? proveSubject(subject, release) : proveSubject(slice, release, { every: 20 }));
+    // Each seed takes the next mode, and after the last mode the next twentieth of the commands.
+    const oneMode = { ...subject, modes: [modes[testSeed() % modes.length]] };
+    const slice = { every: 20, turn: Math.floor(testSeed() / modes.length) };
+    const proof = await (isLong ? proveSubject(subject, release) : proveSubject(oneMode, release, { slice }));
     expect(proof.problems).toEqual([]);
     expect(proof.tried).toBeGreaterThan(0);
   });

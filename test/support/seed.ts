@@ -1,5 +1,17 @@
 /** The seed and the size of every randomised test. */
-const DEFAULT_SEED = 1;
+import { readFileSync } from "node:fs";
+
+/**
+ * Tests take every n-th fault cell or FRR line, from an offset that the seed gives. Minor releases have consecutive
+ * seeds, so each offset gets its turn: 0.25.0 has 25, 0.26.0 has 26, and 0.26.1 has 127.
+ */
+export function seedOfRelease(version: string): number {
+  const [major, minor, patch] = version.split(".").map((part) => Number.parseInt(part, 10));
+  return 10_007 * major + minor + 101 * patch;
+}
+
+const { version } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8"));
+const DEFAULT_SEED = seedOfRelease(version);
 
 /** `npm test -- --seed N` sets TENURE_SEED. A suite's own variable takes precedence. */
 export function testSeed(variable: string = "TENURE_SEED"): number {

@@ -14,8 +14,8 @@ export interface Selection {
   /** Tested against a mode's set-up and the commands that enter it. */
   readonly mode?: RegExp;
   readonly command?: RegExp;
-  /** Tries only one command in this many. */
-  readonly every?: number;
+  /** Tries only one command in `every`. Successive turns try the others. */
+  readonly slice?: { readonly every: number; readonly turn: number };
 }
 
 export interface Proof {
@@ -59,9 +59,9 @@ async function proveMode(router: TrialRouter, subject: Subject, mode: Mode, sele
     ...commands.map((samples) => samples.map((line) => commandsIn(line))),
     ...(mode.stories ?? []).map((story) => [commandsIn(story)]),
   ];
-  const selected = all
-    .filter((sequences) => sequences.some((each) => selection.command?.test(each.join("; ")) ?? true))
-    .filter((_, at) => at % (selection.every ?? 1) === 0);
+  const named = all.filter((sequences) => sequences.some((each) => selection.command?.test(each.join("; ")) ?? true));
+  const { every, turn } = selection.slice ?? { every: 1, turn: 0 };
+  const selected = named.filter((_, at) => (at + turn) % Math.min(every, named.length) === 0);
   for (const sequences of selected) {
     const problem = await trials.run(sequences);
     proof.tried += sequences.length;
