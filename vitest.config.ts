@@ -19,7 +19,7 @@ const firstTier = {
 
 const withoutTemporal = { setupFiles: ["./test/safety/workflow-stand-in.ts"] };
 
-const MODEL_EXAMPLES = ["test/model/examples.test.ts"];
+const MODEL_EXAMPLES = ["test/model/main-examples.test.ts"];
 
 /** These set up Temporal's runtime, which is process-wide. */
 const OWN_PROCESS = [
