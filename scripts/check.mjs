@@ -23,6 +23,7 @@ const parts = [
     ...["--config", ".dependency-cruiser.mjs", "--output-type", "err-long", ...folders],
   ],
   ["probes that must fail", program("vitest", "vitest.mjs"), "run", "--project", "broken"],
+  ["areas of tests", program("vitest", "vitest.mjs"), "run", "--project", "unit", "test/unit/scripts/areas.test.ts"],
   ["lock file", join(root, "scripts", "complete-lock.mjs"), "--check"],
 ];
 

@@ -1,13 +1,14 @@
-// The test commands; CONTRIBUTING.md describes them. Prepares the clone, runs vitest on the built code, and ends with
+// The test commands; docs/development/testing.md describes them. Prepares the clone, runs vitest on the built code, and ends with
 // `N passed, N failed, N skipped`.
 //
-//   node scripts/test.mjs [KIND] [FILE..] [--seed N|random] [--long] [--rest] [VITEST OPTION..]
+//   node scripts/test.mjs [KIND] [FILE..] [--seed N|random] [--long] [--rest] [--since COMMIT] [VITEST OPTION..]
 //
 // A file is run a second time, with the same seed, only after a recognised hang of a third-party program.
 import { randomInt } from "node:crypto";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
+import { importTypeScript } from "./lib/import-typescript.mjs";
 import { run } from "./lib/run.mjs";
 import { SetupError, root, runCommand, setUp } from "./lib/setup.mjs";
 
@@ -33,8 +34,11 @@ const SECOND_TIER = {
   needs: ["temporal", "tests", "yang"],
 };
 
+const BOTH_TIERS = { ...SECOND_TIER, projects: [...FIRST_TIER.projects, ...SECOND_TIER.projects] };
+
 const kinds = {
-  all: { ...SECOND_TIER, projects: [...FIRST_TIER.projects, ...SECOND_TIER.projects] },
+  all: BOTH_TIERS,
+  changed: { ...BOTH_TIERS, since: "HEAD", selector: "filesForWorkingTree" },
   quick: { projects: ["unit", "property"], needs: [] },
   peers: { projects: ["peers"], needs: ["temporal", "tests", "yang"] },
   site: {
@@ -60,17 +64,19 @@ function readArguments(args) {
   let kind = Object.hasOwn(kinds, args[0] ?? "") ? kinds[args.shift()] : undefined;
   const given = [];
   const settings = {};
+  let since = kind?.since;
   for (let arg = args.shift(); arg !== undefined; arg = args.shift()) {
     if (arg === "--long") settings.TENURE_TEST_LONG = "1";
     else if (arg === "--rest") kind = SECOND_TIER;
+    else if (arg === "--since") since = args.shift() ?? "";
     else if (/^--seed(=|$)/.test(arg)) settings.TENURE_SEED = seedOf(arg.split("=")[1] ?? args.shift());
     else given.push(arg);
   }
-  kind ??= namesFile(given) ? kinds.all : FIRST_TIER;
+  kind ??= namesFile(given) || since !== undefined ? BOTH_TIERS : FIRST_TIER;
   // More than there are cores: tests with servers spend much of their time waiting for timers.
   const workers = availableParallelism() + (kind.projects.includes("integration") ? 2 : 1);
   if (!given.some((arg) => arg.startsWith("--maxWorkers"))) given.push(`--maxWorkers=${workers}`);
-  return { kind, given, settings };
+  return { kind, given, settings, since };
 }
 
 /** A word after an option is taken as that option's value, unless it is the path of a test. */
@@ -85,9 +91,25 @@ function seedOf(text = "") {
   throw new SetupError(`--seed takes a whole number or "random", not "${text}".`);
 }
 
+/** The test files for the changes since a commit. Prints why they are selected. */
+async function selectedFiles({ selector = "filesForCi" }, since) {
+  await setUp(["packages"]);
+  const selectors = await importTypeScript("test/support/selection/selectors.ts");
+  const { Repository } = await importTypeScript("test/support/selection/repository.ts");
+  const repository = new Repository(root);
+  if (!repository.hasCommit(since)) throw new SetupError(`--since takes a commit of this clone, not "${since}".`);
+  const { files, explanation } = selectors[selector](repository, since);
+  for (const line of explanation) console.log(`selection: ${line}`);
+  return files;
+}
+
 await runCommand(async () => {
-  const { kind, given, settings } = readArguments(process.argv.slice(2));
-  if (settings.TENURE_SEED !== undefined) console.log(`To repeat this run: --seed ${settings.TENURE_SEED}`);
+  const { kind, given, settings, since } = readArguments(process.argv.slice(2));
+  const files = since === undefined ? kind.files : await selectedFiles(kind, since);
+  if (files?.length === 0) {
+    console.log("0 passed, 0 failed, 0 skipped");
+    return 0;
+  }
   await setUp(["packages", "build", ...kind.needs]);
   const vitest = join(root, "node_modules", "vitest", "vitest.mjs");
   const projects = kind.projects.flatMap((project) => ["--project", project]);
@@ -98,7 +120,7 @@ await runCommand(async () => {
   const firstOption = given.findIndex((each) => each.startsWith("-"));
   const options = given.slice(firstOption);
   try {
-    const { code } = await test([...(kind.files ?? []), ...given]);
+    const { code } = await test([...(files ?? []), ...given]);
     // Written by test/support/counts-reporter.ts, unless vitest failed earlier.
     const repeat = existsSync(results) ? JSON.parse(readFileSync(results, "utf8")).repeat : [];
     if (repeat.length === 0) return code;

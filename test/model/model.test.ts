@@ -1,4 +1,4 @@
-/** Random sequences of requests and faults against the whole product. See "Model-based test" in CONTRIBUTING.md. */
+/** Random sequences of requests and faults against the whole product. See "Model-based test" in docs/development/testing.md. */
 import fc from "fast-check";
 import { afterAll, beforeAll, test } from "vitest";
 import { runCount, testSeed } from "../support/seed.ts";

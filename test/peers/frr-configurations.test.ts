@@ -1,5 +1,5 @@
 /**
- * Convergence on other projects' configurations, which are not in this repository. See "Real FRR" in CONTRIBUTING.md.
+ * Convergence on other projects' configurations, which are not in this repository. See "Real FRR" in docs/development/testing.md.
  * Each file is one test: from an empty router to the file, on to the next file, and back to empty. The router judges.
  */
 import { readFileSync, readdirSync } from "node:fs";

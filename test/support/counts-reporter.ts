@@ -1,6 +1,11 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import type { Reporter, TestModule } from "vitest/node";
+import type { Reporter, TestModule, Vitest } from "vitest/node";
+import { AREAS } from "../areas.ts";
+import { SKIPS } from "../skips.ts";
 import { type FileCost, costTable } from "./file-costs.ts";
+import { reasonToSkip } from "./listed-skips.ts";
+import { testSeed } from "./seed.ts";
+import { areasOfTest } from "./selection/select.ts";
 import {
   type FileResult,
   type TestResults,
@@ -18,14 +23,23 @@ const DIED = "[vitest-pool]";
  * kept, and as long as files are to be run once more, their names too, and the summary waits for them.
  */
 export class CountsReporter implements Reporter {
+  /** The pattern of `-t`. Vitest reports the tests that it does not match as skipped. */
+  #names: RegExp | undefined;
+
+  onInit(vitest: Vitest): void {
+    this.#names = vitest.config.testNamePattern;
+    vitest.logger.log(`To repeat this run: --seed ${testSeed()}`);
+  }
+
   onTestRunEnd(modules: readonly TestModule[], unhandledErrors: readonly { readonly message: string }[]): void {
-    const files = modules.map(fileResult);
+    const files = modules.map((module) => fileResult(module, this.#names));
     const hasDied = files.some(({ failures }) => failures.some((each) => each.endsWith(UNFINISHED)));
     const outside = unhandledErrors.map(firstLine).filter((message) => !(hasDied && message.startsWith(DIED)));
     const kept = process.env["TENURE_TEST_RESULTS"];
     const results = kept === undefined ? { files, outside } : keep(kept, { files, outside });
+    if (files.some(({ failures }) => failures.length > 0)) process.exitCode = 1;
     // At exit, because the default reporter writes its own summary after this.
-    const parts = [costTable(modules.map(fileCost)), ...(results === undefined ? [] : [summaryOf(results)])];
+    const parts = [costTable(modules.map(fileCost), areaOf), ...(results === undefined ? [] : [summaryOf(results)])];
     process.once("exit", () => process.stdout.write(`\n${parts.join("\n")}\n`));
   }
 }
@@ -52,13 +66,20 @@ function keep(file: string, now: TestResults): TestResults | undefined {
 const ENDED: ReadonlySet<string> = new Set(["passed", "failed", "skipped"]);
 const UNFINISHED = "its process ended before its tests did";
 
-function fileResult(module: TestModule): FileResult {
+function fileResult(module: TestModule, names: RegExp | undefined): FileResult {
   const file = module.relativeModuleId;
   const tests = [...module.children.allTests()];
   const ended = tests.filter((test) => test.result().state !== "pending");
   const outside = [module, ...module.children.allSuites()].flatMap((part) => part.errors());
   const told = (test: (typeof tests)[number]): string =>
     `${file}: ${test.fullName}: ${firstLine(test.result().errors?.[0])}`;
+  const skips = ended
+    .filter((test) => test.result().state === "skipped")
+    // A failed hook skips the tests of its suite, and is a failure already.
+    .filter((test) => outside.length === 0 && (names?.test(test.fullName.replaceAll(" > ", " ")) ?? true))
+    .map((test) => ({ file, name: test.fullName, note: test.result().note }))
+    .map((skip) => ({ ...skip, reason: reasonToSkip(SKIPS, skip) }));
+  const unlisted = skips.filter(({ reason }) => reason === undefined);
   return {
     file,
     hang: excusingHang([...outside, ...ended.flatMap((test) => test.result().errors ?? [])]),
@@ -68,10 +89,15 @@ function fileResult(module: TestModule): FileResult {
       ...outside.map((error) => `${file}: ${firstLine(error)}`),
       ...(!ENDED.has(module.state()) || ended.length < tests.length ? [`${file}: ${UNFINISHED}`] : []),
       ...ended.filter((test) => test.result().state === "failed").map(told),
+      ...unlisted.map(({ name }) => `${file}: ${name}: skipped, but test/skips.ts gives no reason`),
     ],
-    skipped: ended.filter((test) => test.result().state === "skipped").map((test) => `${file}: ${test.fullName}`),
+    skipped: skips.flatMap(({ reason }) => reason ?? []),
     earlier: [],
   };
+}
+
+function areaOf(file: string): string {
+  return areasOfTest(AREAS, file)[0]?.name ?? "no area";
 }
 
 function fileCost(module: TestModule): FileCost {

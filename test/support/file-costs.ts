@@ -28,19 +28,37 @@ export function takeCpuSeconds(): number | undefined {
   return total - before;
 }
 
-/** The costliest files, by CPU time where it is known. `.ci/run` merges the lines that begin with `cost:`. */
-export function costTable(costs: readonly FileCost[]): string {
+/** The costliest files, by CPU time where it is known, then each area and the sum. `.ci/run` repeats these lines. */
+export function costTable(costs: readonly FileCost[], areaOf: (file: string) => string): string {
+  const areas = [...new Set(costs.map(({ file }) => areaOf(file)))].map((area) => {
+    const own = costs.filter(({ file }) => areaOf(file) === area);
+    return total(own, `${area}, `);
+  });
+  return [
+    ...costliestFirst(costs)
+      .slice(0, MOST_LISTED)
+      .map((cost) => `cost: ${line(cost)}`),
+    ...costliestFirst(areas).map((cost) => `area: ${line(cost)}`),
+    `sum:  ${line(total(costs, ""))}`,
+  ].join("\n");
+}
+
+function costliestFirst(costs: readonly FileCost[]): readonly FileCost[] {
   const weight = ({ cpuSeconds, wallSeconds }: FileCost): number => cpuSeconds ?? wallSeconds;
-  const seconds = (value: number | undefined): string => (value?.toFixed(1) ?? "-").padStart(7);
-  const line = ({ file, cpuSeconds, wallSeconds }: FileCost): string =>
-    `${seconds(cpuSeconds)} s CPU ${seconds(wallSeconds)} s elapsed  ${file}`;
+  return costs.toSorted((a, b) => weight(b) - weight(a));
+}
+
+function total(costs: readonly FileCost[], prefix: string): FileCost {
   const known = costs.flatMap(({ cpuSeconds }) => cpuSeconds ?? []);
   const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
-  const total = {
-    file: `${costs.length} ${costs.length === 1 ? "file" : "files"}`,
+  return {
+    file: `${prefix}${costs.length} ${costs.length === 1 ? "file" : "files"}`,
     cpuSeconds: known.length === 0 ? undefined : sum(known),
     wallSeconds: sum(costs.map(({ wallSeconds }) => wallSeconds)),
   };
-  const costliest = [...costs].sort((a, b) => weight(b) - weight(a)).slice(0, MOST_LISTED);
-  return [...costliest.map((cost) => `cost: ${line(cost)}`), `sum:  ${line(total)}`].join("\n");
+}
+
+function line({ file, cpuSeconds, wallSeconds }: FileCost): string {
+  const seconds = (value: number | undefined): string => (value?.toFixed(1) ?? "-").padStart(7);
+  return `${seconds(cpuSeconds)} s CPU ${seconds(wallSeconds)} s elapsed  ${file}`;
 }

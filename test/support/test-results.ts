@@ -8,6 +8,7 @@ export interface FileResult {
   readonly passed: number;
   /** A line for each test that failed, and one for a file that could not be run to its end. */
   readonly failures: readonly string[];
+  /** The listed reason of each skipped test. */
   readonly skipped: readonly string[];
   /** The hang for which the file was run again. */
   readonly earlier: readonly string[];
@@ -46,22 +47,18 @@ export function withRepeated(first: TestResults, repeated: TestResults): TestRes
   };
 }
 
-/** A run of tests by name (`-t`) skips all others. */
-const MOST_NAMED = 30;
-
 /**
- * The end of a run: a line for each test that failed, that needed another try, that was skipped, and then `N passed, N failed, N skipped`
+ * The end of a run: a line for each test that failed, that needed another try, and for each reason to skip; then `N passed, N failed, N skipped`
  * alone on a line, the form that people and `.ci/run` read.
  */
 export function summaryOf({ files, outside }: TestResults): string {
   const failures = [...outside.map((error) => `outside any test: ${error}`), ...files.flatMap((each) => each.failures)];
   const skipped = files.flatMap((each) => each.skipped);
-  const more = skipped.length - MOST_NAMED;
+  const countOf = (reason: string): string => String(skipped.filter((each) => each === reason).length).padStart(4);
   return [
     ...failures.map((line) => `failed: ${line}`),
     ...files.flatMap(({ earlier }) => earlier).map((line) => `run again after a hang: ${line}`),
-    ...skipped.slice(0, MOST_NAMED).map((name) => `skipped: ${name}`),
-    ...(more > 0 ? [`skipped: ${String(more)} more`] : []),
+    ...[...new Set(skipped)].sort().map((reason) => `skipped: ${countOf(reason)} ${reason}`),
     "",
     `${String(files.reduce((sum, { passed }) => sum + passed, 0))} passed, ${String(failures.length)} failed, ${String(skipped.length)} skipped`,
   ].join("\n");

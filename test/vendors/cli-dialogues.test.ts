@@ -1,4 +1,4 @@
-/** Public recordings of IOS and EOS against the CLI provider. CONTRIBUTING.md says what TENURE_DIALOGUE_DIR holds. */
+/** Public recordings of IOS and EOS against the CLI provider. docs/development/testing.md says what TENURE_DIALOGUE_DIR holds. */
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";

@@ -1,4 +1,4 @@
-/** Random weeks of calendars, carried approvals, late devices and procedures. See "Model-based test" in CONTRIBUTING.md. */
+/** Random weeks of calendars, carried approvals, late devices and procedures. See "Model-based test" in docs/development/testing.md. */
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { runCount, testSeed } from "../../support/seed.ts";

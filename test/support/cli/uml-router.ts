@@ -1,12 +1,10 @@
 /** FRR on a kernel of its own (user-mode-linux), which has VRF links even where the host's kernel lacks them. */
 import { once } from "node:events";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { createServer } from "node:net";
 import { createInterface } from "node:readline";
 import { FrrRouter } from "../../../client/demo/frr-router.ts";
-
-/** Debian's user-mode-linux 6.1 cannot restore the larger register state of a processor with AMX, and panics at boot. */
-const hasAmx = existsSync("/proc/cpuinfo") && /\bamx_tile\b/u.test(readFileSync("/proc/cpuinfo", "utf8"));
+import { hasAmx } from "../machine.ts";
 
 export const lacksUml = hasAmx || (!existsSync("/usr/bin/linux.uml") && process.env["CI"] === undefined);
 

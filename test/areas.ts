@@ -1,0 +1,348 @@
+/**
+ * Which tests a change selects. A path in no area selects everything, and a test file in no area fails `npm run check`.
+ * The areas run from the specific to the general, because `npm run test:changed` takes the story of a file's first area.
+ */
+import type { Area } from "./support/selection/select.ts";
+
+/** The named test files of a folder. A name may be a glob. */
+const tests = (folder: string, names: string): string[] =>
+  names.split(/\s+/u).map((name) => `test/${folder}/${name}.test.ts`);
+
+/** The folders of a noun of the API: its contract, routes, logic and commands. */
+const nouns = (names: string): string[] =>
+  names.split(" ").map((name) => `{contract/api,api,server,client/cli}/${name}/**`);
+
+/** These need no server, so `npm run test:changed` runs all that import a changed file. */
+export const QUICK_TESTS = ["test/{unit,golden}/**"];
+
+/** Every CI run has these: the stored formats, replay, and one story for each third-party server. */
+export const IN_EVERY_RUN = [
+  ...tests("compat", "releases plan-formats package-modules */upgrade"),
+  ...tests("replay", "*"),
+  ...tests("peers", "pipeline-netconfd pipeline-gnmi restconf-opendaylight openssh frr-backups"),
+  ...tests("integration/postgres", "open-plan"),
+];
+
+const CLI_ENGINE = ["{codec,plan,providers}/cli/**", "{services,server}/dialects/**", "services/lines/**"];
+const MAIN_JOB = tests("stories", "main-job");
+
+export const AREAS: readonly Area[] = [
+  {
+    name: "first tier",
+    sources: ["bench/**", "test/{areas,skips,campaigns}.ts", "test/green-runs.json", "test/{unit,golden}/**/*.md"],
+    tests: [...QUICK_TESTS, ...MAIN_JOB, ...tests("safety", "*"), ...tests("model", "main-examples")],
+    story: tests("unit/scripts", "areas"),
+  },
+  {
+    name: "checks",
+    sources: [".dependency-cruiser.mjs", ".oxlintrc.json", "biome.json", "scripts/check.mjs"],
+    tests: tests("broken", "*"),
+    story: [],
+  },
+  {
+    name: "manual",
+    sources: ["*.md", "{docs,examples}/**/*.md", "docs/images/**", "scripts/docs/**"],
+    tests: tests("integration/docs", "*"),
+    story: tests("unit/docs", "*"),
+  },
+  {
+    name: "console",
+    sources: ["console/**", "scripts/build-console.mjs"],
+    tests: tests("integration/console", "*"),
+    story: tests("integration/console", "crowded"),
+  },
+  {
+    name: "hosts",
+    sources: ["hosts/**", ...nouns("hosts site")],
+    tests: [...tests("site", "*"), ...tests("property/hosts", "*"), ...tests("integration/pipeline", "pipeline-hosts")],
+    story: tests("property/hosts", "*"),
+  },
+  {
+    name: "netbox",
+    sources: nouns("sources"),
+    tests: [
+      ...tests("integration/sources", "*"),
+      ...tests("integration/pipeline", "pipeline-netbox"),
+      ...tests("pipeline", "netbox-stacks source-sync"),
+      ...tests("peers", "netbox-example"),
+    ],
+    story: tests("pipeline", "source-sync"),
+  },
+  {
+    name: "procedures",
+    sources: ["{services,plan,server,workflows}/procedure{,s}/**", "server/ci/procedures/**", "contract/procedure.ts"],
+    tests: [...tests("pipeline", "procedure*"), ...tests("peers", "frr-maintenance"), ...tests("model/weeks", "*")],
+    story: tests("pipeline", "procedures"),
+  },
+  {
+    name: "pull requests",
+    sources: [...nouns("ci commits forges origins init"), "runtime/http/**", "examples/ci/**", "contract/commit.ts"],
+    tests: [
+      ...tests("pipeline", "forge-workflows held-commits held-puts-from-git origins pull-request* stock-runner"),
+      ...tests("peers", "gitea-forge"),
+    ],
+    story: tests("pipeline", "origins"),
+  },
+  {
+    name: "queries",
+    sources: ["analysis/{query,search,impact,compliance}/**", ...nouns("queries impact compliance")],
+    tests: [
+      ...tests("integration/queries", "*"),
+      ...tests("integration/api", "api-impact compliance-report"),
+      ...tests("integration/services", "compliance-gate"),
+      ...tests("pipeline", "compliance-*"),
+      ...tests("peers", "compliance-starter"),
+    ],
+    story: tests("pipeline", "compliance-report"),
+  },
+  {
+    name: "state checks",
+    sources: ["analysis/health/**", "{plan,server}/state/**", "activities/device/health/**"],
+    tests: [
+      ...tests("pipeline", "health state cli-state-checks"),
+      ...tests("peers", "operational-state frr-drained-paths"),
+      ...tests("vendors", "state-*"),
+    ],
+    story: tests("pipeline", "state"),
+  },
+  {
+    name: "resources",
+    sources: ["resources/**", "services/{resources,discovery,references}/**", "server/services/discovery.ts"],
+    tests: [
+      ...tests("peers", "adopted-mtu iosxe-resources needed-objects object-* plan-effects port-modes resource*"),
+      ...tests("peers", "restored-entries trusted-warnings"),
+      ...tests("pipeline", "adoption bridges cli-resources customers delete-object later-discovery native-* resource*"),
+      ...tests("model", "evpn-tenants resource-list"),
+      ...tests("integration/api", "api-discovery"),
+      ...tests("vendors", "adoption discovery-coverage fabric *resource* junos-* recorded-edits small-modules"),
+    ],
+    story: tests("pipeline", "resources"),
+  },
+  {
+    name: "ios and eos",
+    sources: [...CLI_ENGINE, "profiles/**", "!profiles/frr/**", "simulator/shell/**", "resources/families/cli/**"],
+    tests: [
+      ...tests("integration/cli/campus", "*"),
+      ...tests("pipeline", "campus-tickets cli-backups cli-devices cli-order cli-secrets dialect-change ios-reverts"),
+      ...tests("pipeline", "port-test restore"),
+      ...tests("faults", "cli-*"),
+      ...tests("model", "cli-lines"),
+      ...tests("vendors", "cli-dialogues"),
+    ],
+    story: [...tests("pipeline", "cli-devices"), ...tests("unit/cli", "*")],
+  },
+  {
+    name: "frr",
+    sources: [...CLI_ENGINE, "profiles/frr/**", "client/demo/frr-router.ts"],
+    tests: [...tests("peers", "frr-!(maintenance|drained-paths)"), ...tests("property/cli", "*")],
+    story: tests("unit/cli", "*"),
+  },
+  {
+    name: "protocols",
+    sources: [
+      "providers/**",
+      "!providers/cli/**",
+      "proto/**",
+      "simulator/**",
+      "!simulator/shell/**",
+      "profiles/*/*.yaml",
+      "!profiles/frr/**",
+      "codec/{netconf,gnmi}/**",
+      "plan/{device,render}/**",
+      "activities/device/{contact,watch}/**",
+    ],
+    tests: [
+      ...tests("peers", "commit-classes gnmi-ygot netconf* openssh pipeline-* render-* restconf-* simulator-*"),
+      ...tests("integration/simulator", "*"),
+      ...tests("integration/pipeline", "example-provider pipeline-provider pipeline-quirks"),
+      ...tests("pipeline", "connecting families"),
+      ...tests("property/simulator", "*"),
+      ...tests("vendors", "main-job management-paths"),
+    ],
+    story: MAIN_JOB,
+  },
+  {
+    name: "transactions",
+    sources: [
+      "{server,graph}/transactions/**",
+      "workflows/{transaction,rollout,fleet}/**",
+      "activities/*.ts",
+      "activities/device/{*.ts,write/**}",
+      "plan/{apply,rollout}/**",
+      "providers/**",
+      "contract/transaction-record.ts",
+    ],
+    tests: [
+      ...tests("safety/sweeps", "*"),
+      ...tests("faults", "device-faults interruptions fleet/*"),
+      ...tests(
+        "integration/activities",
+        "changed-* device-memory loaded-sections lock-check paused-writes retry-options",
+      ),
+      ...tests("integration/pipeline", "lost-thread unanswered-secrets"),
+      ...tests("pipeline", "faults overlapping-plans recovery rollout"),
+      ...tests("crash", "apply-sigkill planning-sigkill"),
+    ],
+    story: tests("safety", "matrix"),
+  },
+  {
+    name: "store",
+    sources: ["graph/**", "server/{disk,losses,upkeep}/**"],
+    tests: [
+      ...tests("integration/{graph,postgres}", "*"),
+      ...tests("crash", "graph-*"),
+      ...tests("property/server", "*"),
+      ...tests("pipeline", "clock-difference full-disk lost-data"),
+      ...tests("integration/pipeline", "pipeline-upkeep"),
+    ],
+    story: tests("integration/graph", "graph-store"),
+  },
+  {
+    name: "standby",
+    sources: ["graph/{backend,follow,losses}/**", "server/losses/**", "worker/standby/**"],
+    tests: tests("faults/failover", "*"),
+    story: tests("integration/postgres", "standby"),
+  },
+  {
+    name: "approvals",
+    sources: [
+      ...nouns("plans calendars policies"),
+      "{plan/approval,analysis/calendars,workflows/plan,services/teams}/**",
+    ],
+    tests: [
+      ...tests("pipeline", "calendar* carried-approvals changed-permissions consent follow-ups guards held-changes"),
+      ...tests("pipeline", "late-windows life-cycle-intents own-changes review-roles"),
+      ...tests("integration/activities", "concurrent-changes plan-*"),
+      ...tests("integration/api", "api-plans many-plans"),
+      ...tests("integration/pipeline", "pipeline-approvals"),
+    ],
+    story: tests("pipeline", "guards"),
+  },
+  {
+    name: "services",
+    sources: [
+      "services/**",
+      "!services/{resources,discovery,procedures}/**",
+      ...nouns("changes services pools history"),
+    ],
+    tests: [
+      ...tests("property/services", "*"),
+      ...tests("integration/services", "!(compliance-gate)"),
+      ...tests("integration/api", "api-desired api-history api-nested api-pools api-revisions"),
+      ...tests("pipeline", "definitions directory-puts emergency-change file-edits manual-plans newer-puts overrides"),
+      ...tests("pipeline", "rollback scope"),
+    ],
+    story: tests("pipeline", "overrides"),
+  },
+  {
+    name: "model of the product",
+    sources: [
+      "server/{plans,changes,calendars,commits,services,pools,transactions}/**",
+      "services/{put,ownership,overrides,pools}/**",
+      "workflows/plan/**",
+    ],
+    tests: tests("model", "examples model"),
+    story: tests("model", "main-examples"),
+  },
+  {
+    name: "devices",
+    sources: [
+      ...nouns("devices credentials running export secrets"),
+      "{client/inventory,runtime/secrets,graph/running}/**",
+      "{plan,workflows,activities/device}/device-test/**",
+      "workflows/{devices,read}/**",
+      "activities/device/{*.ts,contact/**,watch/**}",
+    ],
+    tests: [
+      ...tests("pipeline", "credentials device-test export inventory literal-secrets next-credentials running-history"),
+      ...tests("integration/activities", "contact-device rotate-key running-versions unchanged-devices"),
+      ...tests("integration/api", "api-devices"),
+      ...tests("integration/pipeline", "pipeline-drift-watch pipeline-key-rotation pipeline-secrets"),
+    ],
+    story: tests("pipeline", "inventory"),
+  },
+  {
+    name: "planner",
+    sources: ["plan/*.ts", "plan/{compare,order,section,documents,device}/**", "codec/**", "!codec/cli/**"],
+    tests: [
+      ...tests("property/{plan,codec,goal}", "*"),
+      ...tests("pipeline", "drift-plans set-text"),
+      ...tests("integration/activities", "goal-notes"),
+      ...tests("vendors", "set-text"),
+    ],
+    story: tests("pipeline", "drift-plans"),
+  },
+  {
+    name: "yang",
+    sources: [
+      "model/**",
+      "runtime/schema/**",
+      "test/yang/**",
+      "scripts/test-yang.mjs",
+      "scripts/lib/{compare-trees,pyang-*,yang-sets}.*",
+    ],
+    tests: [
+      ...tests("property/model", "*"),
+      ...tests("peers", "offline-yanglint validation-* value-yanglint yang-*"),
+      ...tests("pipeline", "validation-policy when"),
+      ...tests("vendors", "published-models"),
+    ],
+    story: tests("pipeline", "when"),
+  },
+  {
+    name: "api and users",
+    sources: [
+      "{api,contract/api,runtime/api,client/mcp}/**",
+      ...nouns("identity agents webhooks"),
+      "graph/{access,audit}/**",
+    ],
+    tests: [
+      ...tests("integration/identity", "*"),
+      ...tests("integration/api", "api-internal api-temporal-client"),
+      ...tests("integration/pipeline", "pipeline-outside-clients"),
+      ...tests("pipeline", "mcp"),
+      ...tests("peers", "generated-clients"),
+      ...tests("compat", "released-clis"),
+    ],
+    story: tests("integration/identity", "users-and-sessions"),
+  },
+  {
+    name: "command line",
+    sources: ["client/**", "bin/**", "plan/{review,text}/**", "services/review/**"],
+    tests: [
+      ...tests("integration/client", "*"),
+      ...tests("integration/api", "api-cli"),
+      ...tests("pipeline", "bad-input everyday review story"),
+    ],
+    story: tests("pipeline", "everyday"),
+  },
+  {
+    name: "workflows",
+    sources: ["workflows/**", "contract/{workflows,temporal}/**", "activities/control/**"],
+    tests: [...tests("integration/workflows", "*"), ...tests("replay", "*"), ...tests("pipeline", "engine")],
+    story: tests("replay", "*"),
+  },
+  {
+    name: "server",
+    sources: [
+      "{worker,runtime,deploy}/**",
+      ...nouns("system workers background"),
+      "Dockerfile",
+      ".dockerignore",
+      "docker-compose*.yml",
+    ],
+    tests: [
+      ...tests("integration/{deployment,runtime}", "*"),
+      ...tests("integration/pipeline", "pipeline-without-*"),
+      ...tests("crash", "up-restarts-worker"),
+      ...tests("peers", "compose-config"),
+    ],
+    story: MAIN_JOB,
+  },
+  {
+    name: "stored formats",
+    sources: ["graph/{journal,schema,backup,start}/**", "plan/documents/**"],
+    tests: tests("compat", "!(released-clis) */upgrade"),
+    story: tests("compat", "plan-formats"),
+  },
+];
