@@ -20,6 +20,8 @@ export interface Figure {
   readonly reason?: string;
   /** What the figure stands for: which program, which input, what is included. */
   readonly note?: string;
+  /** The measurements of its part, as tables for docs/guides/sizing.md. */
+  readonly markdown?: string;
 }
 
 export interface BenchSizes {

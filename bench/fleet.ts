@@ -25,13 +25,14 @@ import { runningFigures } from "./fleet/running.ts";
 import { stateReportFigures } from "./fleet/state-report.ts";
 import { heldFigures } from "./fleet/held.ts";
 import { eachFigures, procedureFigures } from "./fleet/procedures.ts";
+import { toolFigures } from "./fleet/tools.ts";
 
 const LARGE_LEAFS = 10_000;
 const SMALL_LEAFS = 100;
 
 export const fleetBench: Bench = {
   name: "fleet",
-  about: "import, drift, plan and apply on many devices, against ncclient and Nornir",
+  about: "import, drift, plan and apply on many devices, against ncclient, Nornir and Ansible",
   sizes: { items: 5_000_000 },
   parts: {
     change: (options) => changeFigures({ ...shapeOf(options, 100), model: "openconfig" }, options.runs),
@@ -48,6 +49,7 @@ export const fleetBench: Bench = {
     rebuild: rebuildFigures,
     server: (options) => serverFigures(shapeOf(options, 30)),
     scale: (options) => scaleFigures(shapeOf(options, 1000)),
+    tools: (options) => withFleet(shapeOf(options, 100, SMALL_LEAFS), (lab) => toolFigures(lab, options.runs)),
     age: (options) => withFleet(shapeOf(options, 8, SMALL_LEAFS), (lab) => ageFigures(lab, options.runs)),
     memory: (options) => withFleet(shapeOf(options, 100, 500), memoryFigures),
     running: (options) => runningFigures(shapeOf(options, 50), options.runs),

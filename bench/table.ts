@@ -1,5 +1,6 @@
 /** The table for people. */
 import type { Figure } from "./figure.ts";
+import { describeMachine } from "./markdown.ts";
 
 export function formatTable(figures: readonly Figure[]): string {
   const head = ["figure", "ours", "peer", "ratio", "wall ours/peer", "goal", ""];
@@ -23,7 +24,13 @@ export function formatTable(figures: readonly Figure[]): string {
     ...(note === undefined ? [] : [`${name}: ${note}`]),
     ...(reason === undefined ? [] : [`${name}: not measured: ${reason}`]),
   ]);
-  return [line(head), ...rows.map(line), "", ...notes].join("\n");
+  return [line(head), ...rows.map(line), "", ...notes, ...guideTables(figures)].join("\n");
+}
+
+function guideTables(figures: readonly Figure[]): readonly string[] {
+  const tables = figures.flatMap(({ markdown }) => markdown ?? []);
+  if (tables.length === 0) return [];
+  return ["For docs/guides/sizing.md:", ...tables, describeMachine()].map((block) => `\n${block}`);
 }
 
 function wall({ oursWall, peerWall }: Figure): string {

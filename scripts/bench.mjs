@@ -17,6 +17,7 @@ await runCommand(async () => {
     ...(["gnmi", "restconf"].some((part) => asksFor(args, "protocols", part)) ? await installedPeer("pygnmi") : []),
     ...(asksFor(args, "protocols", "cli") ? await fetched(() => setUp(["temporal", "netmiko"]).then(() => [])) : []),
     ...(args.includes("fleet") ? await fetched(fleetPeers) : []),
+    ...(asksFor(args, "fleet", "tools") ? await fetched(ansible) : []),
   ];
   // The simulated devices of a fleet live in this process.
   const heap = `--max-old-space-size=${Math.floor((0.7 * totalmem()) / 2 ** 20)}`;
@@ -72,6 +73,12 @@ async function ncclient() {
 
 async function fleetPeers() {
   await setUp(["temporal", "tests", "nornir"]);
+  return [];
+}
+
+/** @returns {Promise<string[]>} No arguments for the bench, which finds Ansible in .venv. */
+async function ansible() {
+  await setUp(["ansible"]);
   return [];
 }
 

@@ -55,6 +55,10 @@ export class FleetLab {
     return usageOf(this.#worker);
   }
 
+  temporal(): ProcessUsage {
+    return usageOf(this.#temporal);
+  }
+
   /** Runs `tenure WORDS --json` and returns its output. Throws unless it exits with 0. */
   async tenure(...words: readonly string[]): Promise<string> {
     const { code, cpu, stdout, stderr } = await runProgram(process.execPath, [launcher, ...words, "--json"]);
@@ -121,11 +125,16 @@ export class FleetLab {
     });
     const { plan, digest } = JSON.parse(opened) as { readonly plan: string; readonly digest: string };
     const applying = await this.timed("apply", () => this.tenure("plan", "approve", plan, "--digest", digest));
-    for (const { simulator } of this.devices) {
-      if (simulator.state().pending !== undefined || !simulator.configXml("running").includes(`>${this.mtu}<`))
-        throw new Error(`${simulator.name} does not have the change`);
-    }
+    requireMtu(this.devices, this.mtu);
     return { wall: planning.wall + applying.wall, cpu: planning.cpu + applying.cpu, planning, plan };
+  }
+}
+
+/** Throws unless every device runs with this value, and has no pending confirmed commit. */
+export function requireMtu(devices: readonly FleetDevice[], mtu: number): void {
+  for (const { simulator } of devices) {
+    if (simulator.state().pending !== undefined || !simulator.configXml("running").includes(`>${mtu}<`))
+      throw new Error(`${simulator.name} does not have the change`);
   }
 }
 

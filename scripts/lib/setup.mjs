@@ -23,6 +23,8 @@ const pythonPackages = {
   site: ["rfc8785==0.1.4", "jsonschema==4.26.0", "pyyaml==6.0.3"],
   netmiko: ["netmiko==4.6.0"],
   nornir: ["nornir==3.6.0"],
+  // `ansible` brings the collection ansible.netcommon 8.2.0. Both need Python 3.11 or newer.
+  ansible: ["ansible==12.3.0", "ansible-core==2.19.15"],
   // `six` is needed by the former and not named by it.
   ncdiff: ["yang.ncdiff==26.9", "six==1.17.0"],
 };
