@@ -1,4 +1,4 @@
-/** Rules for state that a device keeps and does not print. docs/reference/dialect-hidden-state.md has examples. */
+/** Rules for state that a device keeps and does not print. docs/reference/dialects.md has examples. */
 import { BUILT_IN_TYPES } from "./grammar/word-types.ts";
 import { type Selector, readSelector } from "./patterns/selector.ts";
 

@@ -56,13 +56,14 @@ async function followSession({ start, devices, steps }: Session): Promise<readon
   return differences;
 }
 
-/** A command must exit with 0, unless it ends with the comment `# exits with N`. */
+/** A command must exit with 0, unless it ends with the comment `# exits with N` and the page shows its error. */
 function isAsShown({ command, shown }, output: Output, plans: Plans): boolean {
   const code = Number(/# exits with (\d+)/u.exec(command)?.[1] ?? 0);
   expect(output.code, `exit code of ${command}\n${output.out}${output.err}`).toBe(code);
   const matched = matchOutput(shown, output);
   for (const [onPage, printed] of matched ?? []) plans.learn(onPage, printed);
-  return matched !== undefined;
+  const hidesError = code !== 0 && shown.length === 0;
+  return matched !== undefined && !hidesError;
 }
 
 /** Translates the plan ids and digests of a page into those of this run. */

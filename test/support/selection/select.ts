@@ -1,4 +1,4 @@
-/** Chooses the test files for a change. docs/development/design/test-selection.md gives the reasons. */
+/** Chooses the test files for a change. docs/development/design/tests.md gives the reasons. */
 import { matches } from "./globs.ts";
 import type { References } from "./references.ts";
 
