@@ -1,6 +1,6 @@
 // Draws the frames of a Recorder as an SVG that plays in an <img>, so without scripts.
 //
-// The frames lie side by side like a film strip, and a CSS animation moves the strip. Each distinct line is defined once.
+// The frames lie side by side like a film strip, which a CSS animation moves. Each distinct line is defined once.
 
 const FONT_SIZE = 13;
 const CELL = { width: 7.83, height: 18 };
