@@ -244,6 +244,13 @@ export default {
     pureNpm("contract-npm-packages", ["contract"], [...pureNpmPackages, "@temporalio/common"]),
     pureNpm("workflow-npm-packages", ["workflows"], [...pureNpmPackages, ...workflowNpmPackages]),
     {
+      name: "ladybug-through-loader",
+      comment: "`lbug` works only after its install script. Import its types, and call graph/database/load-ladybug.ts.",
+      severity: "error",
+      from: { path: "^graph/" },
+      to: { path: "(^|/)node_modules/lbug/", dependencyTypesNot: ["type-only"] },
+    },
+    {
       name: "no-cycles",
       comment: "Two files that import each other are one concept, or one of them knows too much.",
       severity: "error",

@@ -3,8 +3,9 @@ ARG NODE_IMAGE=node:24.11.1-bookworm-slim
 FROM ${NODE_IMAGE} AS build
 WORKDIR /src
 COPY . .
-# The packed files, with exactly the production dependencies of the lock file.
-RUN npm ci \
+# The packed files, with exactly the production dependencies of the lock file. None needs its install script.
+RUN npm ci --ignore-scripts \
+ && npm run build \
  && npm pack --ignore-scripts \
  && tar -xzf tenure-*.tgz \
  && npm prune --omit=dev --ignore-scripts \

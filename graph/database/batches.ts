@@ -1,4 +1,4 @@
-/** Splits the parameter rows of a statement. Unlike `ladybug.ts`, importing it does not load the native library. */
+/** Splits the parameter rows of a statement. */
 const MAX_BATCH_ROWS = 1000;
 
 export function* batches<T>(rows: readonly T[], size = MAX_BATCH_ROWS): Generator<readonly T[]> {

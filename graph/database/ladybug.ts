@@ -6,17 +6,12 @@
 import { constants, copyFile, statfs } from "node:fs/promises";
 import { existsSync, statSync } from "node:fs";
 import { dirname } from "node:path";
-import {
-  Connection as LadybugConnection,
-  Database,
-  type LbugValue,
-  type PreparedStatement,
-  type QueryResult,
-} from "lbug";
+import type { Database, LbugValue, PreparedStatement, QueryResult } from "lbug";
 import { type FileOperations, syncFile } from "../disk/files.ts";
 import { createMutex } from "../mutex.ts";
 import { type HangWatch, watched } from "./hang-watch.ts";
 import { breathe } from "../../runtime/in-turns.ts";
+import { loadLadybug } from "./load-ladybug.ts";
 
 export type PropertyValue = string | number;
 /** Parameters of one row: every row of a batch has the same members in the same order (fields bind by position). */
@@ -59,6 +54,7 @@ export const DEFAULT_BUFFER_POOL_BYTES = 512 * 1024 * 1024;
 const MAX_FILE_BYTES = { usual: 2 ** 40, restricted: 2 ** 36 } as const;
 
 async function openDatabase(file: string, maxFileBytes: number, options: LadybugOptions): Promise<Database> {
+  const { Database } = loadLadybug();
   const database = new Database(
     file,
     options.bufferPoolBytes ?? DEFAULT_BUFFER_POOL_BYTES,
@@ -153,6 +149,7 @@ interface Connection {
 }
 
 async function connect(database: Database, hangWatch: HangWatch | undefined): Promise<Connection> {
+  const { Connection: LadybugConnection } = loadLadybug();
   const connection = new LadybugConnection(database, 2);
   await watched(hangWatch, "connecting", connection.init());
   const prepared = new Map<string, PreparedStatement>();

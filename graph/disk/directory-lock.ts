@@ -5,12 +5,13 @@
 import { randomUUID } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
-import { Database } from "lbug";
+import type { Database } from "lbug";
 import { errorMessage } from "../../runtime/error-message.ts";
 import { type FileOperations, replaceFile } from "./files.ts";
 import { isLockedElsewhere, isUnreadable } from "../database/ladybug.ts";
 import { type HangWatch, watched } from "../database/hang-watch.ts";
 import { StoreError } from "../store-error.ts";
+import { loadLadybug } from "../database/load-ladybug.ts";
 
 export interface HolderInfo {
   readonly pid: number;
@@ -38,6 +39,8 @@ export async function acquireDirectoryLock(options: {
   readonly hangWatch?: HangWatch | undefined;
 }): Promise<DirectoryLock> {
   const { infoFile, files, hangWatch } = options;
+  // A missing binary is not a failure to lock.
+  loadLadybug();
   const lockFile = resolve(options.lockFile);
   if (heldHere.has(lockFile)) throw alreadyOpen(await readHolderInfo(infoFile), lockFile);
   heldHere.add(lockFile);
@@ -111,6 +114,7 @@ function cannotLock(error: unknown): StoreError {
 }
 
 async function openLocked(lockFile: string): Promise<Database> {
+  const { Database } = loadLadybug();
   const database = new Database(lockFile, 8 * 1024 * 1024, false, false, 64 * 1024 * 1024, false);
   await database.init();
   return database;

@@ -15,6 +15,8 @@ export const root = fileURLToPath(new URL("../..", import.meta.url)).replace(/\/
 
 const venv = join(root, ".venv");
 const cache = join(root, ".cache");
+/** graph/database/load-ladybug.ts loads the binary from this package. */
+const ladybugPackage = `@ladybugdb/core-${process.platform}-${process.arch}`;
 
 /** Python packages by what needs them. */
 const pythonPackages = {
@@ -98,17 +100,16 @@ async function installPackages() {
     }
     if (!packagesAreCurrent()) {
       throw new SetupError(
-        "npm ci passed, but LadybugDB's native library is not in place: its install script did not run.\n" +
-          "- Is `ignore-scripts` set? See `npm config get ignore-scripts`; unset it, or pass --no-ignore-scripts once:\n" +
-          "  npm ci --no-ignore-scripts",
+        `npm ci passed, but did not install LadybugDB's binary (${ladybugPackage}).\n` +
+          "- Check that your registry has this package, then run: npm ci --include=optional",
       );
     }
   });
 }
 
-/** Installed from this lock file, to the end, and with the one native library that an install script provides. */
+/** Installed from this lock file, to the end, and with LadybugDB's binary, which npm treats as optional. */
 function packagesAreCurrent() {
-  return isInstalledFromLock(root) && existsSync(join(root, "node_modules", "lbug", "lbugjs.node"));
+  return isInstalledFromLock(root) && existsSync(join(root, "node_modules", ladybugPackage, "lbugjs.node"));
 }
 
 function isInstalledFromLock(folder) {

@@ -16,7 +16,8 @@ async function output(script: string): Promise<string> {
 describe("native modules work on this Node", () => {
   test("LadybugDB answers a query", async () => {
     const script = `
-      import lbug from "lbug";
+      import { loadLadybug } from "./dist/graph/database/load-ladybug.js";
+      const lbug = loadLadybug();
       const database = new lbug.Database(":memory:");
       const connection = new lbug.Connection(database);
       const result = await connection.query("RETURN 40 + 2 AS answer");
