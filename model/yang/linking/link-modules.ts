@@ -260,10 +260,12 @@ class Linker {
   /** RFC 7950 section 7.1.9: the newest comes first. It counts wherever it appears, so a warning is enough. */
   #checkRevisions(parsed: YangModule): void {
     const revisions = findChildren(parsed.statement, "revision");
+    const firsts = new Map([...revisions].reverse().map((each) => [argumentOf(each), each]));
     for (const [index, revision] of revisions.entries()) {
       const above = revisions[index - 1];
       if (above === undefined || argumentOf(above) > argumentOf(revision)) continue;
-      const twice = revisions.slice(0, index).find((each) => argumentOf(each) === argumentOf(revision));
+      const first = firsts.get(argumentOf(revision));
+      const twice = first === revision ? undefined : first;
       this.#report.warning(
         "revision-order",
         twice === undefined

@@ -6,6 +6,9 @@ import { type Definition, type LinkedModule, findDefinition } from "./linked-mod
 import { argumentOf, findChildren } from "../statement.ts";
 import type { YangReport } from "../yang-report.ts";
 
+/** Each identity is recorded at all of its bases, so a chain costs the square of its length. */
+const MAX_ANCESTORS = 200;
+
 /** `module:name` of an identity definition. */
 export function identityId(definition: Definition): string {
   return `${definition.scope.unit.module.name}:${argumentOf(definition.statement)}`;
@@ -33,12 +36,19 @@ export function resolveIdentities(
     }
   }
   const derived = new Map<string, Set<string>>();
+  const order = new Map([...bases.keys()].map((definition, at) => [definition, at]));
   for (const definition of bases.keys()) {
     const id = identityId(definition);
     if (!derived.has(id)) derived.set(id, new Set());
-    for (const ancestor of ancestorsOf(definition, bases)) {
+    const ancestors = ancestorsOf(definition, bases);
+    if (ancestors.size > MAX_ANCESTORS) {
+      const message = `identity ${id} is derived from more than ${String(MAX_ANCESTORS)} identities`;
+      report.error("schema-too-large", message, definition.statement.position);
+      continue;
+    }
+    for (const ancestor of ancestors) {
       if (ancestor === definition) {
-        reportCircle(definition, bases, report);
+        reportCircle(definition, bases, order, report);
         continue;
       }
       const key = identityId(ancestor);
@@ -64,10 +74,12 @@ export function resolveIdentities(
 function reportCircle(
   definition: Definition,
   bases: ReadonlyMap<Definition, readonly Definition[]>,
+  order: ReadonlyMap<Definition, number>,
   report: YangReport,
 ): void {
-  const above = ancestorsOf(definition, bases);
-  const cycle = [...bases.keys()].filter((each) => above.has(each) && ancestorsOf(each, bases).has(definition));
+  const cycle = [...ancestorsOf(definition, bases)]
+    .filter((each) => ancestorsOf(each, bases).has(definition))
+    .sort((a, b) => (order.get(a) ?? 0) - (order.get(b) ?? 0));
   if (cycle[0] !== definition) return;
   report.error(
     "circular-identity",
@@ -76,14 +88,14 @@ function reportCircle(
   );
 }
 
-/** Every identity reached over bases, each once; the start is among them only when it is in a cycle. */
+/** Every identity reached over bases, each once; the start is among them only when it is in a cycle. Stops beyond the limit. */
 function ancestorsOf(
   start: Definition,
   bases: ReadonlyMap<Definition, readonly Definition[]>,
 ): ReadonlySet<Definition> {
   const found = new Set<Definition>();
   const open = [...(bases.get(start) ?? [])];
-  for (let next = open.pop(); next !== undefined; next = open.pop()) {
+  for (let next = open.pop(); next !== undefined && found.size <= MAX_ANCESTORS; next = open.pop()) {
     if (found.has(next)) continue;
     found.add(next);
     open.push(...(bases.get(next) ?? []));

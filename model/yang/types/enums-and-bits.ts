@@ -74,6 +74,7 @@ export function restrictNames(
   place: Place,
 ): readonly NumberedName[] {
   if (statements.length === 0) return base;
+  const originals = new Map([...base].reverse().map((each) => [each.name, each]));
   const kept = new Map<string, YangStatement | undefined>();
   const names = new Map<string, YangStatement>();
   for (const statement of statements) {
@@ -85,7 +86,7 @@ export function restrictNames(
         twin.position,
       ]);
     names.set(name, statement);
-    const original = base.find((each) => each.name === name);
+    const original = originals.get(name);
     const given = childArgument(statement, rule.keyword);
     const allowed = place.features.allows(statement, place.scope);
     if (original === undefined || (given !== undefined && Number(given) !== original.number))
