@@ -9,6 +9,7 @@ export interface SyntaxMistake {
 
 /** An invisible character in the indentation, or in place of the space after `:` or `-`. */
 const ODD_SPACE = /^[ -]*(?:[\w.-]+:)?[\u00a0\u2000-\u200b\u202f\u205f\u2060\u3000]/u;
+const AFTER_INDENT = /(?<=(?:^|\n)[ -]*)/uy;
 const QUOTED = /(?<=^|[\s,[{])(?:"[^"]*"|'[^']*')/gu;
 
 const SUSPECTS = /\$\{(?:[^{}]|\{[^{}]*\})*\}?|\{[{%][^}]*\}{0,2}|\[[\w.:-]+=[^\]]*\]?/gu;
@@ -97,7 +98,8 @@ function oddMapEntry(text: string, document: Document.Parsed): number | undefine
   visit(document, {
     Scalar(_, { type, range, value }) {
       if (type !== "PLAIN" || !range || !/^[\w.-]+:/u.test(String(value)) || !ODD_SPACE.test(String(value))) return;
-      if (/^[ -]*$/u.test(text.slice(text.lastIndexOf("\n", range[0]) + 1, range[0]))) offset ??= range[0];
+      AFTER_INDENT.lastIndex = range[0];
+      if (AFTER_INDENT.test(text)) offset ??= range[0];
     },
   });
   return offset;

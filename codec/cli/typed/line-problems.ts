@@ -64,7 +64,7 @@ function misplacedRemoval(typed: TypedLine): LineProblem | undefined {
 /** The device would drop the comment, and store a line that the plan does not expect. */
 function trailingComment(typed: TypedLine): LineProblem | undefined {
   const { line, before } = typed;
-  const command = /^(.+?)\s+!/u.exec(line.text)?.[1];
+  const command = /^(.*?\S)\s+!/u.exec(line.text)?.[1];
   if (command === undefined || !isUnknownLine(typed)) return undefined;
   const block = (before.modeChain.at(-1) ?? before.top).pattern;
   if (readingsOf(block, wordsOf(command), true).length === 0) return undefined;
