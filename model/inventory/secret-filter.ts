@@ -2,6 +2,7 @@
 import type { Labels, Variable, Variables } from "../device-metadata.ts";
 import { isSecretName, isSecretText, listedName } from "./secret-patterns.ts";
 import { type Vars, definedOf, isList, mapOf, scalarText, textsOf } from "./variables.ts";
+import { DISTINCTIVE_LENGTH, copyTest } from "./secret-copies.ts";
 
 /** Records the name of a column, variable or file that is not imported. */
 export type Skip = (
@@ -12,8 +13,6 @@ export type Skip = (
 const BGP_COMMUNITY = /^(?:(?:target|origin|large):)?\d+:\d+(?::\d+)?$|^no-(?:export|advertise)$/u;
 const SWITCH = /^(?:yes|no|on|off|true|false|(?:en|dis)abled?|\d)$/iu;
 const TEMPLATE = /\{[{%]/u;
-/** A shorter password is looked for only as a whole value, and only on its own host. */
-const DISTINCTIVE_LENGTH = 8;
 
 export function isTemplate(text: string): boolean {
   return TEMPLATE.test(text);
@@ -39,8 +38,7 @@ export class InventoryFilter {
     const secrets = this.#secretTexts(all, "");
     for (const each of secrets) if (each.length >= DISTINCTIVE_LENGTH) this.#seen.add(each);
     const referenced = new Set(secrets.filter(isTemplate).flatMap((text) => text.match(/\w+/gu) ?? []));
-    const isCopy = (text: string): boolean =>
-      secrets.some((each) => (each.length < DISTINCTIVE_LENGTH ? text === each : text.includes(each)));
+    const isCopy = copyTest(secrets);
     return this.#without(vars, (value, path, parent) => {
       const text = typeof value === "string" ? value : "";
       return this.#isNamedSecret(value, path, parent) || referenced.has(path) || isSecretText(text) || isCopy(text);
@@ -105,8 +103,9 @@ export class InventoryFilter {
   #secretTexts(value: Variable | Vars, path: string, parent: Vars = {}): readonly string[] {
     if (typeof value === "string") return value !== "" && this.#isNamedSecret(value, path, parent) ? [value] : [];
     if (typeof value !== "object") return [];
+    if (Array.isArray(value)) return value.flatMap((each: Variable) => this.#secretTexts(each, path));
     return Object.entries(value).flatMap(([name, each = ""]) =>
-      this.#secretTexts(each, Array.isArray(value) ? path : [path, name].filter(Boolean).join("."), value as Vars),
+      this.#secretTexts(each, [path, name].filter(Boolean).join("."), value as Vars),
     );
   }
 }
