@@ -133,7 +133,7 @@ export default {
         path: ours,
         pathNot: [
           ...providerShared,
-          "^runtime/(cache-budget|compressed-text)\\.ts$",
+          "^runtime/(cache-budget|compressed-text|user-file)\\.ts$",
           ...folders(["model", "codec", "plan", "resources"]),
         ],
       },
@@ -210,7 +210,7 @@ export default {
     row("api", folders([...pureBesidesWorkflows, "graph", "runtime", "server"]), "api/ adapts HTTP to server/."),
     row(
       "simulator",
-      folders(["model", "codec", "proto"]),
+      [...folders(["model", "codec", "proto"]), "^runtime/user-file\\.ts$"],
       "The simulator shares no provider code, or it would test itself.",
     ),
     row(

@@ -39,6 +39,7 @@ import { addChangeRoutes } from "./changes/routes.ts";
 import { gateOnSpace } from "./http/space-gate.ts";
 import { addTimeDoubtHeader } from "./history/time-doubt.ts";
 import { CiService } from "../server/ci/ci-service.ts";
+import { INPUT_LIMITS } from "../model/input-limits.ts";
 
 export interface ApiOptions extends SourceOptions, SystemOptions, WorkerOptions, ComplianceOptions {
   readonly context: RequestContext;
@@ -50,7 +51,7 @@ export interface ApiOptions extends SourceOptions, SystemOptions, WorkerOptions,
   readonly earlierCli?: EarlierCli | undefined;
 }
 
-const MAX_BODY_BYTES = 16 * 1024 * 1024;
+const MAX_BODY_BYTES = INPUT_LIMITS.load.bytes;
 /** States of the server that fail many requests, and that monitoring shows. */
 const UNLOGGED: ReadonlySet<string> = new Set(["graph-unavailable", "no-space"]);
 

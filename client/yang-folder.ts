@@ -2,8 +2,9 @@ import { relative } from "node:path";
 import { decodeFile } from "../codec/input/decode-file.ts";
 import type { YangSource } from "../model/yang/compile-yang.ts";
 import { usageError } from "./cli-error.ts";
-import { readFileBytes, readTextFile } from "./text-file.ts";
+import { readFileBytes, readTextFile, totalChecker } from "./text-file.ts";
 import { type Mode, listFiles } from "./list-files.ts";
+import { INPUT_LIMITS } from "../model/input-limits.ts";
 
 export interface YangFile {
   /** Below the folder, without `.yang`. */
@@ -22,6 +23,7 @@ export async function readYangFolder(folder: string, mode: Mode = "tolerant"): P
   const paths = await listFiles(folder, /\.yang$/u, mode);
   if (paths.length === 0) throw usageError(`${folder} contains no .yang file`);
   const files: YangFile[] = [];
+  const counted = totalChecker(folder, INPUT_LIMITS.yang);
   // A few at a time: a vendor's set has a thousand files, and a process may not open so many at once.
   for (let from = 0; from < paths.length; from += FILES_AT_ONCE) {
     const some = paths.slice(from, from + FILES_AT_ONCE);
@@ -29,10 +31,10 @@ export async function readYangFolder(folder: string, mode: Mode = "tolerant"): P
       ...(await Promise.all(
         some.map(async (path) => ({
           name: relative(folder, path).replace(/\.yang$/, ""),
-          source: {
+          source: counted({
             name: path,
-            text: mode === "strict" ? (await readTextFile(path)).text : await readAnyEncoding(path),
-          },
+            text: mode === "strict" ? (await readTextFile(path, INPUT_LIMITS.yang)).text : await readAnyEncoding(path),
+          }),
         })),
       )),
     );
@@ -44,6 +46,6 @@ const FILES_AT_ONCE = 64;
 
 /** Published modules have Latin-1 in descriptions. A file that is not text costs only its own module. */
 async function readAnyEncoding(path: string): Promise<string> {
-  const text = decodeFile((await readFileBytes(path)).bytes, path, { fallback: "windows-1252" });
+  const text = decodeFile((await readFileBytes(path, INPUT_LIMITS.yang)).bytes, path, { fallback: "windows-1252" });
   return text.kind === "ok" ? text.value : "";
 }

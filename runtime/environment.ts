@@ -1,6 +1,6 @@
-import { readFileSync } from "node:fs";
 import { errorMessage } from "./error-message.ts";
-import { userText } from "./user-file.ts";
+import { readUserBytesSync, userText } from "./user-file.ts";
+import { INPUT_LIMITS } from "../model/input-limits.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -15,7 +15,7 @@ export function secretVariable(name: string, env: Environment = process.env): st
   if (file === undefined) return variable(name, env);
   if (variable(name, env) !== undefined) throw new Error(`set either ${name} or ${name}_FILE, not both`);
   try {
-    return userText(readFileSync(file), file).trim();
+    return userText(readUserBytesSync(file, INPUT_LIMITS.secret), file).trim();
   } catch (cause) {
     throw new Error(`cannot read ${name}_FILE: ${errorMessage(cause)}`, { cause });
   }

@@ -1,4 +1,4 @@
-import { readFile, readdir, stat } from "node:fs/promises";
+import { readdir, stat } from "node:fs/promises";
 import { basename, dirname, resolve } from "node:path";
 import { z } from "zod";
 import type { YangSource } from "../model/yang/compile-yang.ts";
@@ -11,6 +11,8 @@ import { RELEASES, platformOf } from "./shell/releases.ts";
 import { startingConfig } from "./shell/starting-config.ts";
 import { type SimulatorOptions, SimulatorError } from "./simulator.ts";
 import { reportModes, withDefaultsModes } from "./datastore/with-defaults.ts";
+import { InputLimitError, readLossyFile } from "../runtime/user-file.ts";
+import { INPUT_LIMITS, type InputLimit } from "../model/input-limits.ts";
 
 const offered = z.enum(["offered", "none"]).exactOptional();
 
@@ -110,10 +112,16 @@ function checked<T>(schema: z.ZodType<T>, value: unknown, file: string): T {
  * `hostKeyFile`, `initialConfigFile`). Throws a SimulatorError that names the file and every field that is wrong.
  */
 export async function readSimulatorConfig(file: string): Promise<SimulatorOptions> {
-  const read = (name: string): Promise<string> => readFile(resolve(dirname(file), name), "utf8");
-  const { recording: played, ...given } = checked(playerSchema, parseJson(await readFile(file, "utf8"), file), file);
+  const read = (name: string, limit: InputLimit): Promise<string> => readText(resolve(dirname(file), name), limit);
+  const { recording: played, ...given } = checked(
+    playerSchema,
+    parseJson(await readText(file, INPUT_LIMITS.simulator), file),
+    file,
+  );
   const recording =
-    played === undefined ? undefined : checked(recordingSchema, parseJson(await read(played), played), played);
+    played === undefined
+      ? undefined
+      : checked(recordingSchema, parseJson(await read(played, INPUT_LIMITS.simulator), played), played);
   const { modules, hostKeyFile, initialConfigFile, profile, ...rest } = checked(
     configSchema,
     { ...recording?.simulator, ...given },
@@ -128,8 +136,8 @@ export async function readSimulatorConfig(file: string): Promise<SimulatorOption
     ...rest,
     modules: sources,
     ...(recording === undefined ? {} : { initialConfigXml: recording.configXml }),
-    ...(hostKeyFile === undefined ? {} : { hostKey: await read(hostKeyFile) }),
-    ...(initialConfigFile === undefined ? {} : { initialConfigXml: await read(initialConfigFile) }),
+    ...(hostKeyFile === undefined ? {} : { hostKey: await read(hostKeyFile, INPUT_LIMITS.secret) }),
+    ...(initialConfigFile === undefined ? {} : { initialConfigXml: await read(initialConfigFile, INPUT_LIMITS.data) }),
   };
 }
 
@@ -144,13 +152,13 @@ const shellSchema = z.strictObject({
 
 /** Undefined if the file describes a YANG device. */
 export async function readShellConfig(file: string): Promise<NamedShell | undefined> {
-  const given = parseJson(await readFile(file, "utf8"), file);
+  const given = parseJson(await readText(file, INPUT_LIMITS.simulator), file);
   if (typeof given !== "object" || given === null || !("shell" in given)) return undefined;
   const { shell: release, users, initialConfigFile, ...rest } = checked(shellSchema, given, file);
   const config =
     initialConfigFile === undefined
       ? startingConfig(release, rest.name)
-      : await readFile(resolve(dirname(file), initialConfigFile), "utf8");
+      : await readText(resolve(dirname(file), initialConfigFile), INPUT_LIMITS.cliText);
   return { ...rest, platform: platformOf(release), release, user: users[0], config };
 }
 
@@ -159,9 +167,15 @@ export async function readModules(paths: readonly string[]): Promise<readonly Ya
   const sources: YangSource[] = [];
   for (const path of paths) {
     for (const file of await yangFiles(path))
-      sources.push({ name: basename(file), text: await readFile(file, "utf8") });
+      sources.push({ name: basename(file), text: await readText(file, INPUT_LIMITS.yang) });
   }
   return sources;
+}
+
+function readText(file: string, limit: InputLimit): Promise<string> {
+  return readLossyFile(file, limit).catch((error: unknown) => {
+    throw error instanceof InputLimitError ? new SimulatorError(error.message) : error;
+  });
 }
 
 async function yangFiles(path: string): Promise<readonly string[]> {

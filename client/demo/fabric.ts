@@ -1,4 +1,5 @@
 /** Two spines and two leaves on real FRR, configured by examples/maintenance/lab. */
+// oxlint-disable-next-line no-restricted-imports -- It reads only files of the package.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";

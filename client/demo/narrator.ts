@@ -61,6 +61,7 @@ interface Answers {
 
 /** Without terminal mode Ctrl-C stays a signal of the process, which has an order of ending. */
 function readAnswers(signal: AbortSignal): Answers {
+  // oxlint-disable-next-line no-restricted-properties -- A person types the answer.
   const input: Interface = createInterface({ input: process.stdin, terminal: false });
   const lines = input[Symbol.asyncIterator]();
   const interrupted = new Promise<never>((_resolve, reject) => {

@@ -44,9 +44,10 @@ export function columnsOf(given: readonly string[], mapped: ReadonlyMap<string, 
   const nameAt = [NAME, /^hostname$/u, HOST]
     .map((pattern) => keys.findIndex((key) => pattern.test(key)))
     .find((at) => at >= 0);
+  const hasAddress = keys.some((key) => ADDRESS.test(key));
   return headers.map((header, at): Column => {
     if (at === nameAt) return { kind: "field", name: "name" };
-    const isAddress = HOST.test(headerKey(header)) && !keys.some((key) => ADDRESS.test(key));
+    const isAddress = HOST.test(headerKey(header)) && !hasAddress;
     return isAddress ? { kind: "field", name: "address" } : columnOf(header);
   });
 }

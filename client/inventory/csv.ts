@@ -2,13 +2,15 @@
 import { CsvError, parse } from "csv-parse/sync";
 import { LABEL_VALUE, type Variable } from "../../model/device-metadata.ts";
 import { grouped } from "../../model/grouped.ts";
-import type { TextFile } from "../text-file.ts";
+import { type TextFile, checkedFile } from "../text-file.ts";
 import { type Column, columnsOf, headerKey, isUsualLabel, rankOf } from "./csv-columns.ts";
 import { type Host, invalidInventory } from "./host.ts";
 import type { InventoryFilter, Skip } from "../../model/inventory/secret-filter.ts";
 import { isSecretName } from "../../model/inventory/secret-patterns.ts";
 import { definedOf, scalarText } from "../../model/inventory/variables.ts";
 import { numberOrText } from "./variables.ts";
+import { INPUT_LIMITS, INVENTORY_COLUMNS, countText } from "../../model/input-limits.ts";
+import { ValueBudget } from "./value-budget.ts";
 
 interface Row {
   readonly source: string;
@@ -36,24 +38,36 @@ const FORMATTED_NUMBER =
 const FORMULA_ERROR = /^#(?:N\/A|REF!|VALUE!|NAME\?|DIV\/0!|NUM!)$/u;
 
 export function csvHosts(file: TextFile, mapped: ReadonlyMap<string, string>, filter: InventoryFilter): CsvInventory {
-  const lines = file.text.split(/\r\n?|\n/u);
+  const { text } = checkedFile({ ...file, text: withoutEmptyEnd(file.text) }, INPUT_LIMITS.inventoryRows);
+  const lines = text.split(/\r\n?|\n/u);
   const { at, separator } = findHeader(file.name, lines, mapped);
   const [header, ...all] = rowsOf(file.name, lines.slice(at).join("\n"), separator, at + 1);
   if (header === undefined) return { hosts: [], notes: [] };
   const columns = checkedColumns(header, mapped, filter.skip);
+  const repeated = header.cells.join();
   const rows = all.filter(
-    ({ cells }) => cells.some((cell) => cell !== "") && cells.join() !== header.cells.join() && !isComment(cells),
+    ({ cells }) => cells.some((cell) => cell !== "") && cells.join() !== repeated && !isComment(cells),
   );
   const warned = numberWarning(rows, columns);
+  const hasSecrets = columns.some(({ kind, name }) => kind !== "field" && isSecretName(name));
   return {
     hosts: rows.map((row) => ({
-      ...hostOfRow(row, columns, filter),
+      ...hostOfRow(row, columns.slice(0, row.cells.length), filter),
+      problem: rowProblem(row.cells, columns, hasSecrets),
       warning: row === warned?.row ? warned.text : undefined,
     })),
     notes: byMeaning(columns)
       .filter((same) => same.length > 1)
       .map((same) => `${meaningOf(same[0])} is read from ${same.map(quotedHeader).join(", else ")}`),
   };
+}
+
+/** A spreadsheet may export a million empty rows after its data. They do not count as lines. */
+function withoutEmptyEnd(text: string): string {
+  let end = text.length;
+  for (let at = end - 1; at >= 0 && ",;\t| \r\n".includes(text.charAt(at)); at -= 1)
+    if (text[at] === "\n" || text[at] === "\r") end = at;
+  return text.slice(0, end);
 }
 
 /** One for the file, at the first row that needs it. */
@@ -63,8 +77,10 @@ function numberWarning(
 ): { readonly row: Row; readonly text: string } | undefined {
   const isFormatted = ({ cells }: Row, { kind, at }: HeadedColumn): boolean =>
     kind === "var" && FORMATTED_NUMBER.test(cells[at] ?? "");
-  const affected = columns.filter((column) => rows.some((row) => isFormatted(row, column)));
-  const row = rows.find((each) => affected.some((column) => isFormatted(each, column)));
+  const formatted = (row: Row): readonly HeadedColumn[] =>
+    columns.slice(0, row.cells.length).filter((column) => isFormatted(row, column));
+  const affected = [...new Set(rows.flatMap(formatted))].sort((a, b) => a.at - b.at);
+  const row = rows.find((each) => formatted(each).length > 0);
   const names = affected.map(({ name }) => `var.${name}`).join(", ");
   const text =
     affected.length === 1
@@ -116,6 +132,7 @@ function findHeader(
 
 function rowsOf(source: string, text: string, delimiter: string, firstLine: number): readonly Row[] {
   const rows: Row[] = [];
+  const budget = new ValueBudget();
   let line = firstLine;
   try {
     parse(text, {
@@ -124,6 +141,7 @@ function rowsOf(source: string, text: string, delimiter: string, firstLine: numb
       relaxColumnCount: true,
       relaxQuotes: true,
       onRecord: (cells, { lines }) => {
+        budget.spend(`${source}:${String(line)}`, cells.filter((cell) => cell !== "").length);
         rows.push({ source: `${source}:${String(line)}`, cells: cells.map(cleanCell) });
         line = firstLine + lines;
         return null;
@@ -152,6 +170,12 @@ function checkedColumns(
   mapped: ReadonlyMap<string, string>,
   skip: Skip,
 ): readonly HeadedColumn[] {
+  if (cells.filter((cell) => cell !== "").length > INVENTORY_COLUMNS)
+    throw invalidInventory(
+      source,
+      `more than ${countText(INVENTORY_COLUMNS)} columns, the limit for a CSV inventory`,
+      "remove the columns that are not imported",
+    );
   const missing = [...mapped.keys()].find((key) => !cells.some((cell) => headerKey(cell) === key));
   if (missing !== undefined) throw invalidInventory(source, `--column names ${missing}, but there is no such column`);
   const columns = columnsOf(cells, mapped).map((column, at) => {
@@ -188,8 +212,9 @@ function hostOfRow({ source, cells }: Row, columns: readonly HeadedColumn[], fil
     );
   const { name = "", ...settings } = valuesOf("field", String);
   const all = { ...valuesOf("label", String), ...valuesOf("var", String), ...valuesOf("secret", String) };
+  const labelColumns = new Map(filled.filter(({ kind }) => kind === "label").map((each) => [each.name, each]));
   const labels = Object.entries(filter.clean(valuesOf("label", String), all)).filter(([key, value]) => {
-    const column = filled.filter((each) => each.kind === "label" && each.name === key).at(-1);
+    const column = labelColumns.get(key);
     const isLeftOut = column?.isOptional === true && !LABEL_VALUE.test(scalarText(value) ?? "");
     if (isLeftOut) filter.skip("invalid label value", key);
     return !isLeftOut;
@@ -200,7 +225,6 @@ function hostOfRow({ source, cells }: Row, columns: readonly HeadedColumn[], fil
     settings,
     labels: definedOf(Object.fromEntries(labels.map(([key, value]) => [key, scalarText(value)]))),
     variables: filter.clean(valuesOf("var", cellVariable), all),
-    problem: rowProblem(cells, columns),
   };
 }
 
@@ -209,12 +233,11 @@ function cellVariable(cell: string): Variable {
 }
 
 /** With shifted cells, a password could be taken for a label. */
-function rowProblem(cells: readonly string[], columns: readonly Column[]): string | undefined {
-  const hasSecrets = columns.some(({ kind, name }) => kind !== "field" && isSecretName(name));
+function rowProblem(cells: readonly string[], columns: readonly Column[], hasSecrets: boolean): string | undefined {
   if (hasSecrets ? cells.length !== columns.length : cells.slice(columns.length).some((cell) => cell !== ""))
     return `the row has ${String(cells.length)} cells and the header ${String(columns.length)}; quote a cell that contains the separator`;
-  const broken = columns.find(
-    ({ kind }, at) => ["field", "label", "var"].includes(kind) && FORMULA_ERROR.test(cells[at] ?? ""),
-  );
+  const broken = columns
+    .slice(0, cells.length)
+    .find(({ kind }, at) => ["field", "label", "var"].includes(kind) && FORMULA_ERROR.test(cells[at] ?? ""));
   return broken && `${broken.name} holds a formula error`;
 }

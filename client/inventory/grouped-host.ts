@@ -58,9 +58,15 @@ export function hostOf(
   };
 }
 
+/** No setting is longer, and substitution multiplies lengths. */
+const MAX_SETTING_LENGTH = 1_000;
+
 /** Only `{{ NAME }}`. */
 function substituted(text: string, vars: Vars): string {
-  return text.replace(/\{\{\s*(\w+)\s*\}\}/gu, (found, name: string) =>
-    Object.hasOwn(vars, name) ? (scalarText(vars[name]) ?? found) : found,
-  );
+  let length = text.length;
+  return text.replace(/\{\{\s*(\w+)\s*\}\}/gu, (found, name: string) => {
+    const value = Object.hasOwn(vars, name) ? (scalarText(vars[name]) ?? found) : found;
+    length += value.length;
+    return length > MAX_SETTING_LENGTH ? found : value;
+  });
 }

@@ -1,6 +1,7 @@
 /** A device as an inventory file describes it, whatever the format. */
 import type { Labels, Variables } from "../../model/device-metadata.ts";
 import { CliError } from "../cli-error.ts";
+import { INVENTORY_DEVICES } from "../../model/input-limits.ts";
 
 export const SETTINGS = [
   "address",
@@ -16,7 +17,7 @@ export type Setting = (typeof SETTINGS)[number];
 
 /** Columns and variables that become labels without being asked to. */
 export const USUAL_LABELS: readonly string[] = ["site", "role", "platform", "vendor", "region", "rack", "tenant"];
-export const MAX_HOSTS = 20_000;
+export const MAX_HOSTS = INVENTORY_DEVICES;
 
 export interface Host {
   /** `FILE:LINE`. */

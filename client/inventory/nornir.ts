@@ -9,6 +9,8 @@ import { type Host, invalidInventory } from "./host.ts";
 import type { InventoryFilter } from "../../model/inventory/secret-filter.ts";
 import { type Vars, definedOf, isList, mapOf, scalarText } from "../../model/inventory/variables.ts";
 import { entriesOf, foreignYaml, layered, sourceOf, varsOf } from "./variables.ts";
+import { INPUT_LIMITS } from "../../model/input-limits.ts";
+import { ValueBudget, valuesInLayers } from "./value-budget.ts";
 
 const FIELDS = ["hostname", "port", "username", "password", "platform", "groups", "data", "connection_options"];
 /** Connection plugins and their protocols. */
@@ -43,10 +45,15 @@ export async function nornirHosts(
     entriesOf(await read("groups", "group_file"), "groups").map(({ key, value }) => [key, elementOf(value)]),
   );
   const defaults = elementOf(await read("defaults", "defaults_file"));
-  return entriesOf(hosts, "hosts").map(({ key: name, position, value }) => {
+  const budget = new ValueBudget();
+  const members = entriesOf(hosts, "hosts").map(({ key: name, position, value }) => {
     const own = elementOf(value);
-    const names = [...ancestors(own, groups, new Set())];
+    const names = ancestors(own, groups);
     const elements = [own, ...names.flatMap((group) => groups.get(group) ?? []), defaults].reverse();
+    budget.spend(sourceOf(position), valuesInLayers(elements.flatMap(({ fields, data }) => [fields, data])));
+    return { name, position, names, elements };
+  });
+  return members.map(({ name, position, names, elements }) => {
     const layers = elements.map(({ fields }) => fields);
     const connection = layered(layers.map(definedOf));
     const vars = layered(elements.map(({ data }) => data));
@@ -101,20 +108,26 @@ async function readPart(path: string, name: string, given: string | undefined): 
     isAbsolute(each) ? each : join(dirname(path), each),
   );
   const file = paths.find((each) => path !== "-" && existsSync(each)) ?? (name === "hosts" ? paths[0] : undefined);
-  return file === undefined ? undefined : foreignYaml(await readTextFile(file, { fallback: "windows-1252" }));
+  return file === undefined
+    ? undefined
+    : foreignYaml(await readTextFile(file, INPUT_LIMITS.inventory, { fallback: "windows-1252" }));
 }
 
 /** Depth first, in the order of precedence. */
-function ancestors(
-  element: Element | undefined,
-  groups: ReadonlyMap<string, Element>,
-  found: Set<string>,
-): ReadonlySet<string> {
-  const parents = element?.fields["groups"] ?? [];
-  for (const name of (isList(parents) ? parents : [parents]).flatMap((each) => scalarText(each) ?? [])) {
-    if (!found.has(name)) ancestors(groups.get(name), groups, found.add(name));
+function ancestors(element: Element, groups: ReadonlyMap<string, Element>): readonly string[] {
+  const found = new Set<string>();
+  const pending = parentsOf(element).reverse();
+  for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
+    if (found.has(name)) continue;
+    found.add(name);
+    for (const parent of parentsOf(groups.get(name)).reverse()) pending.push(parent);
   }
-  return found;
+  return [...found];
+}
+
+function parentsOf(element: Element | undefined): string[] {
+  const parents = element?.fields["groups"] ?? [];
+  return (isList(parents) ? parents : [parents]).flatMap((each) => scalarText(each) ?? []);
 }
 
 /** A host's own port 22 is that of its CLI. */

@@ -2,7 +2,7 @@
 import { statSync } from "node:fs";
 import { basename, dirname, relative } from "node:path";
 import { listFiles } from "../list-files.ts";
-import { type TextFile, readTextFile } from "../text-file.ts";
+import { type TextFile, readTextFile, totalChecker } from "../text-file.ts";
 import { AnsibleGroups } from "./ansible/groups.ts";
 import { ansibleHosts } from "./ansible/hosts.ts";
 import { readIni } from "./ansible/ini.ts";
@@ -13,6 +13,7 @@ import { isNornir, nornirHosts } from "./nornir.ts";
 import { isRouterDb, routerDbHosts } from "./router-db.ts";
 import { InventoryFilter, type Skip } from "../../model/inventory/secret-filter.ts";
 import { foreignYaml } from "./variables.ts";
+import { INPUT_LIMITS } from "../../model/input-limits.ts";
 
 export const FORMATS = ["csv", "ansible", "nornir", "routerdb"] as const;
 export type Format = (typeof FORMATS)[number];
@@ -52,19 +53,18 @@ async function readHosts(
 ): Promise<Omit<Inventory, "skipped">> {
   const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
   if (isFolder && format === "routerdb") throw invalidInventory(path, "is a directory", "name the router.db in it");
-  const files = await Promise.all((isFolder ? await inventoryFiles(path) : [path]).map(readSource));
+  const files = await readSources(path, isFolder ? await inventoryFiles(path) : [path]);
   const main = isFolder ? files.find(({ name }) => /^hosts\.ya?ml$/u.test(basename(name))) : files[0];
   if (main !== undefined && (format === undefined ? isRouterDb(main) : format === "routerdb"))
     return { format: "routerdb", hosts: routerDbHosts(main, columns, filter) };
   if (main !== undefined && (format ?? syntaxOf(main)) === "csv")
     return { format: "csv", ...csvHosts(main, columns, filter) };
-  const documents = new Map(files.filter((file) => syntaxOf(file) === "yaml").map((file) => [file, foreignYaml(file)]));
-  const document = main && documents.get(main);
+  const document = main !== undefined && syntaxOf(main) === "yaml" ? foreignYaml(main) : undefined;
   if (format === undefined ? isNornir(document) : format === "nornir")
     return { format: "nornir", hosts: await nornirHosts(isFolder ? (main?.name ?? path) : path, document, filter) };
   const groups = new AnsibleGroups();
   for (const file of files) {
-    if (documents.has(file)) readYamlInventory(documents.get(file), groups);
+    if (syntaxOf(file) === "yaml") readYamlInventory(file === main ? document : foreignYaml(file), groups);
     else readIni(file, groups);
   }
   return {
@@ -78,8 +78,15 @@ async function inventoryFiles(folder: string): Promise<readonly string[]> {
   return paths.filter((path) => !/(?:^|\/)(?:group|host)_vars\//u.test(relative(folder, path)));
 }
 
+async function readSources(name: string, paths: readonly string[]): Promise<readonly TextFile[]> {
+  const counted = totalChecker(name, INPUT_LIMITS.inventory);
+  const files: TextFile[] = [];
+  for (const path of paths) files.push(counted(await readSource(path)));
+  return files;
+}
+
 async function readSource(path: string): Promise<TextFile> {
-  const file = await readTextFile(path, { fallback: "windows-1252" });
+  const file = await readTextFile(path, INPUT_LIMITS.inventory, { fallback: "windows-1252" });
   if (/^(?:\$ANSIBLE_VAULT|#!\/)/u.test(file.text))
     throw invalidInventory(
       file.name,
@@ -96,7 +103,8 @@ async function readSource(path: string): Promise<TextFile> {
 function syntaxOf({ name, text }: TextFile): "csv" | "yaml" | "ini" {
   if (/\.[ct]sv$/iu.test(name)) return "csv";
   if (/\.ini$/iu.test(name)) return "ini";
-  const first = /^[ \t]*([^#;\s].*)/mu.exec(text)?.[1] ?? "";
+  const first = /^[ \t]*([^#;\s].{0,65536})/mu.exec(text)?.[1] ?? "";
   if (/\.(?:ya?ml|json)$/iu.test(name) || /^(?:---|\{|\S+:(?:\s|$))/u.test(first)) return "yaml";
-  return /^"?sep=|^[^=[#]*[,;\t|][^=]*$/u.test(first.trimEnd()) ? "csv" : "ini";
+  const isRow = !first.includes("=") && /^[^[#]*[,;\t|]/u.test(first.trimEnd());
+  return isRow || /^"?sep=/u.test(first) ? "csv" : "ini";
 }

@@ -10,10 +10,12 @@ import { isIP, isIPv6 } from "node:net";
 import { basename } from "node:path";
 import type { InventoryFilter } from "../../model/inventory/secret-filter.ts";
 import { definedOf, scalarText } from "../../model/inventory/variables.ts";
-import type { TextFile } from "../text-file.ts";
+import { type TextFile, checkedFile } from "../text-file.ts";
 import { type Column, columnOf } from "./csv-columns.ts";
 import { type Host, invalidInventory } from "./host.ts";
 import { type RouterModel, routerModel } from "./router-models.ts";
+import { INPUT_LIMITS } from "../../model/input-limits.ts";
+import { ValueBudget } from "./value-budget.ts";
 
 interface Row {
   readonly source: string;
@@ -37,7 +39,7 @@ export function isRouterDb(file: TextFile): boolean {
   if (/\.(?:[ct]sv|ini|ya?ml|json)$/iu.test(file.name)) return false;
   if (/router\.db|\.db$/iu.test(basename(file.name))) return true;
   const [first] = rowsOf(file);
-  return first?.model !== undefined && !/^\s*[^#\s]\S*:(?:\s|$)/mu.test(file.text);
+  return first?.model !== undefined && !/^[^\S\r\n]*[^#\s]\S*:(?:\s|$)/mu.test(file.text);
 }
 
 /** `mapped` has the meanings of further fields, by their number from 1. */
@@ -47,7 +49,11 @@ export function routerDbHosts(
   filter: InventoryFilter,
 ): readonly Host[] {
   const columns = numberedColumns(file, mapped);
-  const rows = rowsOf(file);
+  const budget = new ValueBudget();
+  const rows = Array.from(rowsOf(checkedFile(file, INPUT_LIMITS.inventoryRows)), (row) => {
+    budget.spend(row.source, row.fields.length);
+    return row;
+  });
   const hasStates = rows.filter(({ rest: [state = ""] }) => STATE.test(state)).length * 2 > rows.length;
   return rows.flatMap((row) => {
     if (row.fields.length < 2) return malformedRow(row);
@@ -72,19 +78,28 @@ function numberedColumns({ name }: TextFile, mapped: ReadonlyMap<string, string>
   return new Map(entries);
 }
 
-function rowsOf({ name, text }: TextFile): readonly Row[] {
-  return text.split(/\r\n?|\n/u).flatMap((line, at) => {
+/** Lazy, because the first row of a file of any format is read. Ignores the text beyond the limits. */
+function* rowsOf({ name, text }: TextFile): Generator<Row> {
+  const { lines, lineLength } = INPUT_LIMITS.inventoryRows;
+  for (const [at, whole] of text.split(/\r\n?|\n/u, lines).entries()) {
+    const line = whole.slice(0, lineLength);
     const fields = fieldsOf(line.replace(/[\u200B\uFEFF]/gu, "").replace(/(?:^|\s)#.*/u, ""));
-    return fields.every((field) => field === "") ? [] : rowOf(`${name}:${String(at + 1)}`, fields);
-  });
+    if (fields.some((field) => field !== "")) yield rowOf(`${name}:${String(at + 1)}`, fields);
+  }
 }
 
 /** A password may contain the other separator, so the first one counts. */
 function fieldsOf(line: string): readonly string[] {
-  const [head = ""] = line.split(";");
+  const [head = ""] = line.split(";", 1);
   const hasSemicolons = !head.includes(":") || isIPv6(head.trim());
-  const fields = line.split(hasSemicolons ? ";" : /:(?![\da-f:.]*\](?::|$))/iu);
+  const fields = hasSemicolons ? line.split(";") : splitAtColons(line);
   return fields.map((field) => field.trim().replace(/^"(.*)"$/u, "$1"));
+}
+
+/** Not at those of an IPv6 address in brackets. A line has no line feed, so one can mark the separators. */
+function splitAtColons(line: string): readonly string[] {
+  const marked = (run: string): string => (run.endsWith("]") ? run : run.replaceAll(":", "\n"));
+  return line.replace(/:[\da-f:.]*(?:\](?=:|$))?/giu, marked).split("\n");
 }
 
 /** The model follows the name, or an address and its port, or one other field. */

@@ -1,10 +1,12 @@
 /** The tokens that `tenure login` saved: one private file for each server. */
 import { createHash } from "node:crypto";
-import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { variable } from "../../runtime/environment.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
 import { CliError } from "../cli-error.ts";
+import { INPUT_LIMITS } from "../../model/input-limits.ts";
+import { readOptionalText } from "../text-file.ts";
 
 export class SavedToken {
   readonly #path: string | undefined;
@@ -17,7 +19,7 @@ export class SavedToken {
   }
 
   async read(): Promise<string | undefined> {
-    return this.#path && readFile(this.#path, "utf8").catch(() => undefined);
+    return this.#path && readOptionalText(this.#path, INPUT_LIMITS.secret);
   }
 
   async write(token: string): Promise<void> {

@@ -3,6 +3,7 @@ import { type Result, failure, ok, sourceError } from "../../model/diagnostic.ts
 import { type Line, type Nesting, Outline } from "./outline.ts";
 import { type SecretRules, hiddenStart } from "./secret-rules.ts";
 import { hasSecretWord, secretStart } from "./secret-words.ts";
+import { INPUT_LIMITS, textExcess } from "../../model/input-limits.ts";
 
 export type { Line };
 
@@ -47,6 +48,13 @@ export function located<T>(source: string, work: () => T, linesBefore = 0): Resu
       sourceError<CliDiagnosticCode>("cli-text", error.message, { source, line: linesBefore + error.line, column: 1 }),
     ]);
   }
+}
+
+/** For a user's text. A device's reply has the limit of its profile. Throws CliTextError. */
+export function checkTextLimit(text: string): void {
+  const excess = textExcess(text, INPUT_LIMITS.cliText);
+  if (excess !== undefined)
+    throw new CliTextError({ number: excess.line ?? 1 }, `${excess.message}; ${INPUT_LIMITS.cliText.remedy}`);
 }
 
 export const MAX_DEPTH = 32;

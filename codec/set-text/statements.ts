@@ -2,8 +2,9 @@
 import type { Vendor } from "./syntax.ts";
 import { closedLength } from "./junos-spellings.ts";
 import { unescaped } from "./values.ts";
+import { INPUT_LIMITS, sizeText } from "../../model/input-limits.ts";
 
-export const MAX_CHARACTERS = 32 * 1024 * 1024;
+export const MAX_CHARACTERS = INPUT_LIMITS.setText.bytes;
 /** Of a statement, with the heads of the blocks around it. So it also limits their nesting. */
 export const MAX_WORDS = 128;
 
@@ -73,7 +74,8 @@ const WORD: Readonly<Record<Vendor | "item", RegExp>> = {
 const EXPRESSION = /\([\w.:!&|() \t-]{1,1000}\)(?=[\s;\]]|$)/uy;
 
 export function statementsOf(vendor: Vendor, text: string): Iterable<Statement> {
-  if (text.length > MAX_CHARACTERS) throw new SetTextError(0, "the text is longer than 32 MiB");
+  if (text.length > MAX_CHARACTERS)
+    throw new SetTextError(0, `the text is longer than ${sizeText(MAX_CHARACTERS)}`, INPUT_LIMITS.setText.remedy);
   return new Scanner(vendor, text).statements();
 }
 

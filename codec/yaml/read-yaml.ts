@@ -9,6 +9,7 @@ import { NodeReader } from "./node-reader.ts";
 import { type PositionedEntry, type PositionedValue, entryOf } from "./positioned-value.ts";
 import { EXPECTED_INSTEAD, syntaxMistake } from "./syntax-mistake.ts";
 import { type Steps, withoutPauses } from "../../model/steps.ts";
+import { YAML_CHARACTERS } from "../../model/input-limits.ts";
 
 export type { PositionedEntry, PositionedValue };
 
@@ -31,7 +32,7 @@ export type YamlDiagnosticCode =
   | "yaml-limit";
 
 /** Characters of one text; a service document is some kilobytes. */
-export const YAML_MAX_CHARACTERS = 4 * 1024 * 1024;
+export const YAML_MAX_CHARACTERS = YAML_CHARACTERS;
 /** Levels of maps and sequences in one another. */
 export const YAML_MAX_NESTING = 100;
 /** Names, values and signs of one text: `a: 1` has three. */

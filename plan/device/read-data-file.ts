@@ -13,7 +13,7 @@ import type { ReadScope, ReadTree } from "../../codec/data-scope.ts";
 import type { DeviceProfile } from "./device-profile.ts";
 import { deviceReadOptions, managedRoots } from "./scope/managed-scope.ts";
 import { dialectOf } from "../../codec/cli/dialect.ts";
-import { CliTextError, located, splitLines } from "../../codec/cli/split-lines.ts";
+import { CliTextError, checkTextLimit, located, splitLines } from "../../codec/cli/split-lines.ts";
 import { treeOfLines } from "../../codec/cli/read-lines.ts";
 import { readSetText } from "../../codec/set-text/read-set-text.ts";
 import { setSyntaxOf } from "../../codec/set-text/syntax.ts";
@@ -90,6 +90,7 @@ function readCliText(schema: Schema, { name, text }: TextFile, isVerbatim: boole
     if (dialect === undefined)
       throw new CliTextError({ number: 1 }, "CLI text needs a CLI profile, or the modules of Junos or SR Linux");
     if (text.trim() === "") throw new CliTextError({ number: 1 }, "the file is empty");
+    checkTextLimit(text);
     return treeOfLines(schema, dialect, splitLines(text, dialect), isVerbatim);
   });
 }

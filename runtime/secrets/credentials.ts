@@ -6,7 +6,8 @@ import { execFile } from "node:child_process";
 import { stat } from "node:fs/promises";
 import { promisify } from "node:util";
 import { errorCode } from "../durable-folder.ts";
-import { readUserFile } from "../user-file.ts";
+import { InputLimitError, readUserFile } from "../user-file.ts";
+import { INPUT_LIMITS } from "../../model/input-limits.ts";
 
 export interface SshLogin {
   readonly username: string;
@@ -102,7 +103,10 @@ async function lookUp(reference: string, environment: NodeJS.ProcessEnv): Promis
       const { mode } = await stat(rest).catch(unreadable(reference, "the file"));
       if ((mode & 0o077) !== 0)
         throw new CredentialsError(reference, "other users can read the file; set its mode to 0600");
-      return parseJson(reference, await readUserFile(rest).catch(unreadable(reference, "the file")));
+      return parseJson(
+        reference,
+        await readUserFile(rest, INPUT_LIMITS.secret).catch(unreadable(reference, "the file")),
+      );
     }
     case "command": {
       const { stdout } = await promisify(execFile)(rest, [], { timeout: COMMAND_TIMEOUT_MS }).catch(() => {
@@ -118,6 +122,7 @@ async function lookUp(reference: string, environment: NodeJS.ProcessEnv): Promis
 /** Retryable, because a mounted secret disappears for a moment when it is rotated. */
 function unreadable(reference: string, what: string): (error: unknown) => never {
   return (error) => {
+    if (error instanceof InputLimitError) throw new CredentialsError(reference, error.message);
     const reason = errorCode(error) === "ENOENT" ? "does not exist" : "cannot be read";
     throw new CredentialsError(reference, `${what} ${reason}`, { retryable: true });
   };
@@ -151,7 +156,7 @@ function requireUsername(reference: string, { username = "" }: Fields): string {
 
 async function keyOf(reference: string, { key, keyFile }: Fields): Promise<string | undefined> {
   if (key !== undefined || keyFile === undefined) return key;
-  return readUserFile(keyFile).catch(unreadable(reference, "the key file"));
+  return readUserFile(keyFile, INPUT_LIMITS.secret).catch(unreadable(reference, "the key file"));
 }
 
 function passphraseOf({ passphrase }: Fields): { readonly passphrase?: string } {

@@ -1,9 +1,11 @@
 /** The secrets keys: files `0001.key` and so on in a directory, or TENURE_SECRET_KEYS. The last key is the current one. */
 import { createHash, randomBytes } from "node:crypto";
-import { chmod, link, open, readFile, readdir, rename, rm, stat } from "node:fs/promises";
+import { chmod, link, open, readdir, rename, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { errorCode, makeDurableFolder, syncFolder } from "../durable-folder.ts";
 import { secretVariable } from "../environment.ts";
+import { readUserBytes } from "../user-file.ts";
+import { INPUT_LIMITS } from "../../model/input-limits.ts";
 
 export const KEYS_VARIABLE = "TENURE_SECRET_KEYS";
 const KEY_BYTES = 32;
@@ -88,7 +90,7 @@ async function keyFiles(folder: string): Promise<readonly string[]> {
 async function readKey(path: string): Promise<Buffer> {
   if (((await stat(path)).mode & 0o077) !== 0)
     throw new SecretError("key-file", `other users can read ${path}; set its mode to 0600`);
-  const bytes = await readFile(path);
+  const bytes = await readUserBytes(path, INPUT_LIMITS.secret);
   if (bytes.length !== KEY_BYTES) throw new SecretError("key-file", `${path} does not hold a key of 32 bytes`);
   return bytes;
 }

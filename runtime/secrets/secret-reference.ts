@@ -1,14 +1,15 @@
 /** Reads the secret behind `env:NAME`, `file:PATH` or `command:PATH`. */
 import { execFile } from "node:child_process";
-import { readFile, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import { promisify } from "node:util";
 import { errorCode } from "../durable-folder.ts";
-import { userText } from "../user-file.ts";
+import { readUserBytes, userText } from "../user-file.ts";
+import { INPUT_LIMITS } from "../../model/input-limits.ts";
 
 export type ResolvedSecret = { readonly text: string } | { readonly problem: string };
 
 const COMMAND_TIMEOUT_MS = 10_000;
-const MAX_BYTES = 1024 * 1024;
+const MAX_BYTES = INPUT_LIMITS.secret.bytes;
 
 /** A problem never quotes the secret or a command's output. */
 export async function resolveSecret(
@@ -44,7 +45,7 @@ async function fromFile(path: string): Promise<ResolvedSecret> {
   const file = await stat(path);
   if (!file.isFile() || file.size > MAX_BYTES) return { problem: "not a regular file of at most 1 MiB" };
   if ((file.mode & 0o077) !== 0) return { problem: "other users have access to the file; set its mode to 0600" };
-  return decoded(await readFile(path));
+  return decoded(await readUserBytes(path, INPUT_LIMITS.secret));
 }
 
 function decoded(bytes: Uint8Array): ResolvedSecret {

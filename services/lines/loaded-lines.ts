@@ -8,7 +8,7 @@ import { located } from "../../codec/cli/split-lines.ts";
 import { type LineProblem, problemDiagnostic } from "../../codec/cli/typed/line-problems.ts";
 import { isFixedLine, runText, writtenPaths } from "../../codec/cli/typed/run-text.ts";
 import type { TypedLine, Typing } from "../../codec/cli/typed/type-lines.ts";
-import { typedText } from "../../codec/cli/typed/typed-text.ts";
+import { runnable, typedText } from "../../codec/cli/typed/typed-text.ts";
 import { type Result, failure, ok } from "../../model/diagnostic.ts";
 import { formatInstancePath, isInSubtree } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
@@ -41,7 +41,7 @@ interface LoadTarget {
 
 export function* loadedLines(dialect: Dialect, load: TextLoad, target: LoadTarget): Steps<Result<CompiledEdit>> {
   const { file, replaced, base, unknownLines } = load;
-  const text = located(file.name, () => typedText(file.text, dialect));
+  const text = located(file.name, () => runnable(typedText(file.text, dialect)));
   if (text.kind === "error") return text;
   if (text.value.lines.length === 0) return ok({ yields: [], clear: [] });
   yield;

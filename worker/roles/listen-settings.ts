@@ -6,6 +6,7 @@ import { type Environment, portVariable, variable } from "../../runtime/environm
 import { errorMessage } from "../../runtime/error-message.ts";
 import type { TenureConfig } from "../settings/config.ts";
 import { readUserFile } from "../../runtime/user-file.ts";
+import { INPUT_LIMITS } from "../../model/input-limits.ts";
 
 const LOOPBACK = /^(localhost|::1|127(\.\d+){3})$/u;
 
@@ -33,7 +34,10 @@ async function readKeyPair(certFile: string | undefined, keyFile: string | undef
   if (certFile === undefined || keyFile === undefined)
     throw new Error("Set both TENURE_API_TLS_CERT and TENURE_API_TLS_KEY.");
   try {
-    const pair = { cert: await readUserFile(certFile), key: await readUserFile(keyFile) };
+    const pair = {
+      cert: await readUserFile(certFile, INPUT_LIMITS.certificates),
+      key: await readUserFile(keyFile, INPUT_LIMITS.secret),
+    };
     if (!new X509Certificate(pair.cert).checkPrivateKey(createPrivateKey(pair.key)))
       throw new Error("the key does not belong to the certificate");
     return pair;

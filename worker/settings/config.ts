@@ -1,7 +1,7 @@
 /** A worker's settings: arguments first, then the environment, then `config.yaml` in the data directory. */
 import { lstat } from "node:fs/promises";
 import { resolve } from "node:path";
-import { isNode, parse, parseDocument } from "yaml";
+import { type Document, isNode, isScalar, parseDocument, visit } from "yaml";
 import { syntaxMistake } from "../../codec/yaml/syntax-mistake.ts";
 import { z } from "zod";
 import { readValidationPolicy } from "../../codec/yaml/read-policy.ts";
@@ -22,6 +22,7 @@ import { durationSetting } from "../../runtime/setting-schemas.ts";
 import { readUserFile } from "../../runtime/user-file.ts";
 import { PLAIN_MESSAGES } from "../../model/field-messages.ts";
 import { runningHistorySchema } from "../../server/running/settings.ts";
+import { INPUT_LIMITS } from "../../model/input-limits.ts";
 
 /** Every limit and time-out has a default here; an error about one names its setting. */
 const fileSchema = z.strictObject({
@@ -117,13 +118,21 @@ export class ConfigError extends Error {
   }
 }
 
+const MAX_ISSUES = 50;
+/** The library's check for unique keys compares every pair, so `refuseDuplicateKeys` does it. */
+const YAML_OPTIONS = { merge: true, uniqueKeys: false, prettyErrors: false } as const;
+
 /** A missing file means all defaults; an unknown setting is an error that names it. */
 export async function readConfig(dataFolder: string): Promise<TenureConfig> {
   const file = dataPaths(dataFolder).configFile;
   const { text, settings } = await readSettings(file);
   const parsed = fileSchema.safeParse(withoutEmptySections(settings ?? {}), PLAIN_MESSAGES);
   if (parsed.success) return parsed.data;
-  throw new ConfigError(file, parsed.error.issues.map((issue) => issueText(issue, text)).join("; "));
+  const { issues } = parsed.error;
+  const document = parseDocument(text, YAML_OPTIONS);
+  const shown = issues.slice(0, MAX_ISSUES).map((issue) => issueText(issue, text, document));
+  const more = issues.length > MAX_ISSUES ? [`and ${String(issues.length - MAX_ISSUES)} more`] : [];
+  throw new ConfigError(file, [...shown, ...more].join("; "));
 }
 
 /** A section whose settings are all commented out is null in YAML. */
@@ -134,9 +143,9 @@ function withoutEmptySections(settings: unknown): unknown {
   );
 }
 
-function issueText(issue: z.core.$ZodIssue, text: string): string {
+function issueText(issue: z.core.$ZodIssue, text: string, document: Document): string {
   const { path, message } = issue;
-  const node = parseDocument(text).getIn(issue.code === "unrecognized_keys" ? [...path, issue.keys[0]] : path, true);
+  const node = document.getIn(issue.code === "unrecognized_keys" ? [...path, issue.keys[0]] : path, true);
   // A nested block starts below its key.
   const line = isNode(node) && node.range ? lineAt(text, text.slice(0, node.range[0]).search(/:\s*$|$/u)) : [];
   return [line, path.length === 0 ? [] : path.join("."), message].flat().join(": ");
@@ -149,7 +158,9 @@ function lineAt(text: string, offset: number): string {
 /** Only an absent file means defaults: ignoring an unreadable one would switch its approval policy off. */
 async function readSettings(file: string): Promise<{ readonly text: string; readonly settings: unknown }> {
   try {
-    const text = (await exists(file)) ? (await readUserFile(file)).replace(/\r(?!\n)/gu, "\n") : "";
+    const text = (await exists(file))
+      ? (await readUserFile(file, INPUT_LIMITS.settings)).replace(/\r(?!\n)/gu, "\n")
+      : "";
     return { text, settings: parseSettings(text) };
   } catch (error) {
     throw new ConfigError(file, `cannot read the settings: ${error instanceof Error ? error.message : String(error)}`);
@@ -206,7 +217,7 @@ async function readPolicyFile<T>(
   const file = resolve(dataFolder, setting.file);
   let text: string;
   try {
-    text = await readUserFile(file);
+    text = await readUserFile(file, INPUT_LIMITS.policy);
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     throw new ConfigError(dataPaths(dataFolder).configFile, `${setting.kind}: cannot read the policy file: ${reason}`);
@@ -234,9 +245,25 @@ export function timingOf(config: TenureConfig): TransactionTiming {
 }
 
 function parseSettings(text: string): unknown {
-  const mistake = syntaxMistake(text, parseDocument(text));
-  if (mistake === undefined) return parse(text, { merge: true });
-  throw new Error(`${lineAt(text, mistake.offset)}: ${mistake.message}`);
+  const document = parseDocument(text, YAML_OPTIONS);
+  const mistake = syntaxMistake(text, document);
+  if (mistake !== undefined) throw new Error(`${lineAt(text, mistake.offset)}: ${mistake.message}`);
+  const [error] = document.errors;
+  if (error !== undefined) throw new Error(`${lineAt(text, error.pos[0])}: ${error.message}`);
+  refuseDuplicateKeys(text, document);
+  return document.toJS();
+}
+
+function refuseDuplicateKeys(text: string, document: Document): void {
+  visit(document, {
+    Map: (_, { items }) => {
+      const seen = new Set<unknown>();
+      for (const key of items.map((item) => item.key).filter(isScalar)) {
+        if (seen.has(key.value)) throw new Error(`${lineAt(text, key.range?.[0] ?? 0)}: Map keys must be unique`);
+        seen.add(key.value);
+      }
+    },
+  });
 }
 
 export function reserveBytesOf({ disk }: TenureConfig): number {

@@ -18,6 +18,7 @@ import { dataPaths } from "../../runtime/paths.ts";
 import { ConfigError, type TenureConfig } from "./config.ts";
 import { readUserFile } from "../../runtime/user-file.ts";
 import { PLAIN_MESSAGES } from "../../model/field-messages.ts";
+import { INPUT_LIMITS } from "../../model/input-limits.ts";
 
 /** Any mistake in any file throws `ConfigError`: a device must not be written with an incomplete profile. */
 export async function readGivenProfiles(
@@ -64,7 +65,7 @@ async function profileFiles(
 
 async function textOf(dataFolder: string, file: string): Promise<string> {
   try {
-    return await readUserFile(file);
+    return await readUserFile(file, INPUT_LIMITS.profile);
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     throw new ConfigError(dataPaths(dataFolder).configFile, `profiles: ${file} cannot be read: ${reason}`);

@@ -6,6 +6,7 @@ import { type ChangeFlags, changeFlags, changeOptions, followChange } from "./ch
 import type { ExitCode } from "../exit-code.ts";
 import { type CliRun, type CommandCall, addCommand, argument, option, repeated } from "../command.ts";
 import { joinPath } from "../path-arguments.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 type Edit = EditRequest["edit"];
 
@@ -69,7 +70,11 @@ export function addEdit(program: Command, cli: CliRun): void {
       ...changeFlags(),
     ],
     run: async (call) =>
-      submit(call, { kind: "load", file: await readTextFile(argument(call.args, 1)), replace: call.options.replace }),
+      submit(call, {
+        kind: "load",
+        file: await readTextFile(argument(call.args, 1), INPUT_LIMITS.load),
+        replace: call.options.replace,
+      }),
   });
 }
 

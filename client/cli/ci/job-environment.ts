@@ -1,6 +1,7 @@
 /** What a CI job runs for. Gitea Actions sets GitHub's variables. */
-import { readFile } from "node:fs/promises";
 import type { Terminal } from "../output/terminal.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
+import { readOptionalText } from "../../text-file.ts";
 
 export interface JobEvent {
   readonly number?: string | undefined;
@@ -34,8 +35,9 @@ export async function jobEvent(environment: Terminal["environment"]): Promise<Jo
       : { number, pipeline, head: variable("CI_MERGE_REQUEST_SOURCE_BRANCH_SHA") ?? variable("CI_COMMIT_SHA") };
   const path = variable("GITHUB_EVENT_PATH");
   if (path === undefined) return { pipeline, before: variable("CI_COMMIT_BEFORE_SHA") };
+  const event = await readOptionalText(path, INPUT_LIMITS.ciEvent);
   try {
-    const { pull_request: pull, merge_group: group, before } = JSON.parse(await readFile(path, "utf8")) as ActionsEvent;
+    const { pull_request: pull, merge_group: group, before } = JSON.parse(event ?? "") as ActionsEvent;
     if (group) return { number: /\/pr-(\d+)-\w+$/u.exec(group.head_ref ?? "")?.[1], mergeGroup: group.head_ref };
     return pull
       ? { number: pull.number?.toString(), head: pull.head?.sha, isClosed: pull.state === "closed" }

@@ -6,6 +6,7 @@ import { CliError, usageError } from "../../cli-error.ts";
 import { readTextFile } from "../../text-file.ts";
 import { option, repeated } from "../command.ts";
 import { ifAny, pair } from "./settings.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 export interface MetadataOptions {
   readonly label?: readonly string[];
@@ -53,7 +54,7 @@ async function variableOf(assignment: string): Promise<readonly [string, Variabl
 }
 
 async function readVariables(path: string): Promise<Variables> {
-  const { name, text } = await readTextFile(path);
+  const { name, text } = await readTextFile(path, INPUT_LIMITS.variables);
   const data = await yamlData(name, text);
   if (typeof data !== "object" || data === null || Array.isArray(data))
     throw usageError(`${name} must be a map of variable names to values`);

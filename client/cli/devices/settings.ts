@@ -7,6 +7,7 @@ import { usageError } from "../../cli-error.ts";
 import { readTextFile } from "../../text-file.ts";
 import { readYangFolder } from "../../yang-folder.ts";
 import { option, optionGroup, repeated } from "../command.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 export interface SettingOptions {
   readonly address?: string;
@@ -193,7 +194,7 @@ async function tlsOf(options: SettingOptions): Promise<TlsRequest> {
 
 async function readPem(path: string | undefined): Promise<string | undefined> {
   if (path === undefined) return undefined;
-  const { text } = await readTextFile(path);
+  const { text } = await readTextFile(path, INPUT_LIMITS.certificates);
   if (!text.includes("-----BEGIN CERTIFICATE-----")) throw usageError(`${path} holds no certificate in PEM format`);
   return text;
 }

@@ -10,6 +10,7 @@ import { ExitCode } from "../exit-code.ts";
 import { table } from "../output/table.ts";
 import type { Session } from "../session.ts";
 import { waitForRun } from "../wait.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 interface Selection {
   readonly devices?: readonly string[];
@@ -62,7 +63,7 @@ function storedSnapshot(session: Session, snapshot: string): Promise<StateSnapsh
 
 async function snapshotAt(session: Session, place: string): Promise<StateSnapshot> {
   if (/^[\w-]+$/u.test(place) && !isFile(place)) return storedSnapshot(session, place);
-  const { name, text } = readTextFileSync(place);
+  const { name, text } = readTextFileSync(place, INPUT_LIMITS.snapshot);
   const { stateSnapshot } = await import("../../../plan/state/state-schema.ts");
   const { data } = stateSnapshot.safeParse(jsonOf(text));
   if (data !== undefined && data.devices.length > 0) return data;

@@ -1,10 +1,12 @@
 /** The name and the text of a device's file, and writing it into a plain directory. */
-import { mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { mkdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { grouped } from "../../../model/grouped.ts";
 import { visibleText } from "../../../model/visible-text.ts";
 import { errorMessage } from "../../../runtime/error-message.ts";
 import { CliError } from "../../cli-error.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
+import { readOptionalText } from "../../text-file.ts";
 
 export interface ExportReport {
   readonly files: readonly string[];
@@ -59,7 +61,7 @@ export function fileNamer(names: readonly string[]): (name: string) => string {
 /** Replaces only a file of an earlier export. */
 export async function writeExported(folder: string, file: string, text: string): Promise<void> {
   const path = join(folder, file);
-  const present = await readFile(path, "utf8").catch(() => undefined);
+  const present = await readOptionalText(path, INPUT_LIMITS.export);
   if (present?.split("\n", 1)[0]?.includes(MARK) === false)
     throw exportError(`${path} was not written by an export`, "move it, or give another directory");
   await writeWhole(folder, file, text);

@@ -1,15 +1,17 @@
 /** Only one export at a time writes to a repository. */
-import { readFile, rm, writeFile } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
 import { errorMessage } from "../../../runtime/error-message.ts";
 import { identifyProcess } from "../../../runtime/process-identity.ts";
 import { exportError } from "./export-files.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
+import { readOptionalText } from "../../text-file.ts";
 
 /**
  * Creates the lock file, which the caller deletes. One that names no running process is that of a killed export, whose
  * Git commands may have left `gitLocks`. Those are deleted only then: otherwise they belong to somebody else.
  */
 export async function lockExport(file: string, gitLocks: readonly string[]): Promise<void> {
-  const holder = await readFile(file, "utf8").catch(() => undefined);
+  const holder = await readOptionalText(file, INPUT_LIMITS.export);
   if (holder !== undefined) {
     const pid = Number(holder.split(" ")[0]);
     if (holder === holderText(pid))

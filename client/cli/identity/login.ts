@@ -1,4 +1,6 @@
 import { createInterface } from "node:readline";
+import { Readable } from "node:stream";
+import { isatty } from "node:tty";
 import { rolesText } from "../../../model/scoped-roles.ts";
 import type { Command } from "commander";
 import type { SessionView } from "../../../contract/api/identity/views.ts";
@@ -8,6 +10,9 @@ import { type ServerChoice, environmentToken, savedToken, serverAccess } from ".
 import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
 import { type CliRun, addCommand } from "../command.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
+import { STANDARD_INPUT, readStandardInput } from "../../../runtime/user-file.ts";
+import { unreadable } from "../../text-file.ts";
 
 export function addLogin(program: Command, cli: CliRun): void {
   addCommand(program, cli, {
@@ -72,16 +77,30 @@ function showUser(session: Session, { user, mode }: SessionView): ExitCode {
 }
 
 async function askForToken(session: Session): Promise<string> {
-  const terminal = process.stdin.isTTY;
+  const terminal = isatty(0);
   if (terminal) await prompt(session);
   // Without an output stream, nothing is echoed.
-  const lines = createInterface({ input: process.stdin, terminal });
+  // oxlint-disable-next-line no-restricted-properties -- A person types the token.
+  const lines = createInterface({ input: terminal ? process.stdin : Readable.from([await pipedToken()]), terminal });
   try {
     for await (const line of lines) if (line.trim() !== "") return line.trim();
   } finally {
     lines.close();
   }
   throw usageError("no token was given");
+}
+
+/** Does not wait for the end of the input, which the writer may keep open. */
+async function pipedToken(): Promise<Buffer> {
+  let hasToken = false;
+  const endsToken = (piece: Buffer): boolean => {
+    const text = hasToken ? piece.toString() : piece.toString().trimStart();
+    hasToken ||= text !== "";
+    return /[\r\n]/u.test(text);
+  };
+  return readStandardInput(INPUT_LIMITS.secret, endsToken).catch((error: unknown) => {
+    throw unreadable(STANDARD_INPUT, error);
+  });
 }
 
 async function prompt(session: Session): Promise<void> {

@@ -1,6 +1,6 @@
 /** `tenure init`: writes the files of a repository that do not exist yet. */
 import { lstatSync } from "node:fs";
-import { mkdir, readFile, readdir } from "node:fs/promises";
+import { mkdir, readdir } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { type Command, InvalidArgumentError } from "commander";
 import { errorMessage } from "../../../runtime/error-message.ts";
@@ -19,6 +19,8 @@ import {
   settingsFiles,
   workflowFile,
 } from "./starter-files.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
+import { readOptionalText } from "../../text-file.ts";
 
 interface InitOptions {
   readonly forge?: Forge;
@@ -93,7 +95,7 @@ async function init(session: Session, folder: string, options: InitOptions): Pro
       notes.push(`No Git repository was created: ${errorMessage(error)}`),
     );
   if (hasServices) notes.push(`${directory}/ has files, so it got no examples.`);
-  const settings = await readFile(join(folder, EDITOR_SETTINGS), "utf8").catch(() => "");
+  const settings = (await readOptionalText(join(folder, EDITOR_SETTINGS), INPUT_LIMITS.settings)) ?? "";
   if (!settings.includes(`${directory}/**/*.yaml`))
     notes.push(`${EDITOR_SETTINGS} needs this setting: ${JSON.stringify(editorSettings(directory)).slice(1, -1)}`);
   const hasWorkflow = Object.values(WORKFLOW_PATHS).some((path) => exists(join(folder, path)));

@@ -1,4 +1,5 @@
 /** The files of a new repository, made from the package's examples and schemas. */
+// oxlint-disable-next-line no-restricted-imports -- It reads only files of the package.
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { KINDS } from "../../../resources/families.ts";

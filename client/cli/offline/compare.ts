@@ -45,6 +45,7 @@ import { featuresIn, loadSchema } from "./schema.ts";
 import { readDataOrGoal } from "../../../plan/device/read-data-file.ts";
 import { findingNote } from "../../../plan/review/notes.ts";
 import type { TypedReading, TypedTree } from "./typed-file.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 interface CompareOptions extends SchemaOptions, ProfileOptions {
   readonly defaults: ServerDefaultsMode;
@@ -85,7 +86,7 @@ export function addCompare(program: Command, cli: CliRun): void {
       const names = [argument(args, 0), argument(args, 1)] as const;
       if (names[0] === "-" && names[1] === "-") throw usageError("only one of the files can be standard input");
       const profile = await chosenProfile(options);
-      const files = [await readTextFile(names[0]), await readDeviceFile(names[1], profile)] as const;
+      const files = [await readTextFile(names[0], INPUT_LIMITS.data), await readDeviceFile(names[1], profile)] as const;
       const schema = await loadSchema(session, options, featuresIn(...files));
       const read = await readConfiguration(session, schema, files[1], {
         role: "observed",

@@ -12,6 +12,7 @@ import { builtInCatalog } from "../../../runtime/built-in-profiles.ts";
 import { type TextFile, readFileBytes, readTextFile, textOf } from "../../text-file.ts";
 import { loadProfile } from "./profile-file.ts";
 import { FEATURE_REMEDY } from "../../../model/absence.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 export interface ProfileOptions {
   readonly profile?: string;
@@ -23,8 +24,8 @@ export async function chosenProfile({ profile }: ProfileOptions): Promise<Device
 
 /** With a profile, an undecodable byte costs one value and not the file. */
 export async function readDeviceFile(path: string, profile: DeviceProfile | undefined): Promise<TextFile> {
-  if (profile === undefined) return readTextFile(path);
-  const { name, bytes } = await readFileBytes(path);
+  if (profile === undefined) return readTextFile(path, INPUT_LIMITS.data);
+  const { name, bytes } = await readFileBytes(path, INPUT_LIMITS.data);
   const text = utf16Order(bytes) === undefined ? decodeLossy(bytes) : textOf(bytes, name);
   return { name, text: looksLikeXml(text) ? repairXmlText(text) : text };
 }

@@ -4,10 +4,11 @@ import type { ValidationPolicy } from "../../../model/validation/policy.ts";
 import { readRulePath, refusingPaths, unusablePathText } from "../../../plan/policy-paths.ts";
 import { CliError } from "../../cli-error.ts";
 import { readTextFile } from "../../text-file.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 /** Reads a validation policy, YAML or JSON. Throws `invalid-policy` with the line of every field that is wrong. */
 export async function readPolicyFile(path: string): Promise<ValidationPolicy> {
-  const { name, text } = await readTextFile(path);
+  const { name, text } = await readTextFile(path, INPUT_LIMITS.policy);
   const policy = readValidationPolicy(name, text);
   if (policy.kind === "ok") return policy.value;
   throw new CliError({

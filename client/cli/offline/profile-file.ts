@@ -10,6 +10,7 @@ import { resolveProfiles } from "../../../plan/device/profile/profile-resolution
 import { builtInCatalog, readBuiltInProfiles } from "../../../runtime/built-in-profiles.ts";
 import { CliError } from "../../cli-error.ts";
 import { readTextFile } from "../../text-file.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 let catalog: ProfileCatalog | undefined;
 
@@ -55,7 +56,7 @@ export async function loadProfileFile(nameOrFile: string): Promise<ProfileFile> 
       message: `No profile or file named ${nameOrFile}. Built-in profiles: ${[...builtIn.keys()].join(", ")}`,
     });
   }
-  const { name, text } = builtIn.get(nameOrFile) ?? (await readTextFile(nameOrFile));
+  const { name, text } = builtIn.get(nameOrFile) ?? (await readTextFile(nameOrFile, INPUT_LIMITS.profile));
   return valid(name, readProfileFile(name, text));
 }
 

@@ -7,6 +7,7 @@ import { type XmlElement, childElements, textOf, xmlElement, xmlTextElement } fr
 import type { ModuleSelector } from "../../../model/yang/compile-yang.ts";
 import { usageError } from "../../cli-error.ts";
 import { type TextFile, readTextFile } from "../../text-file.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 export interface AdvertisedSet {
   readonly implement: readonly ModuleSelector[];
@@ -22,7 +23,7 @@ const MAX_JSON_DEPTH = 16;
 export async function readAdvertisedSet(paths: readonly string[]): Promise<AdvertisedSet> {
   const modules = new Map<string, Advertised>();
   for (const path of paths) {
-    const file = await readTextFile(path);
+    const file = await readTextFile(path, INPUT_LIMITS.data);
     const listed = modulesIn(xmlElement({ namespace: "", name: "file", children: parse(file) }));
     if (listed.length === 0)
       throw usageError(`--capabilities: ${file.name} lists no module. Expected a NETCONF hello or a YANG library.`);

@@ -5,7 +5,7 @@ import { treeOfLines } from "../../../codec/cli/read-lines.ts";
 import { located } from "../../../codec/cli/split-lines.ts";
 import { problemDiagnostic } from "../../../codec/cli/typed/line-problems.ts";
 import { onlyFixedLines, runText, writtenPaths } from "../../../codec/cli/typed/run-text.ts";
-import { typedText } from "../../../codec/cli/typed/typed-text.ts";
+import { runnable, typedText } from "../../../codec/cli/typed/typed-text.ts";
 import { type Result, failure, ok } from "../../../model/diagnostic.ts";
 import type { Schema } from "../../../model/schema.ts";
 import { withoutPauses } from "../../../model/steps.ts";
@@ -45,6 +45,8 @@ export function readTypedFile(
   const isTrusted = text.looksPrinted && !isSent && !(isChecked && dialect.isComplete);
   const isReadOnly = reading.profile?.shell?.write === undefined;
   if (isTrusted || isReadOnly || (role === "observed" && text.isIndented)) return literal();
+  const checked = located(file.name, () => runnable(text));
+  if (checked.kind === "error") return checked;
   const steps = runText(dialect, text, {
     start: onlyFixedLines(dialect, replaced),
     replaced,

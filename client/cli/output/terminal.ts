@@ -31,6 +31,7 @@ export function processTerminal(): RawTerminal {
 
 async function ask(prompt: string): Promise<string> {
   print.err(prompt);
+  // oxlint-disable-next-line no-restricted-properties -- A person types the answer.
   const input = createInterface({ input: process.stdin, terminal: false });
   const line = await input[Symbol.asyncIterator]().next();
   input.close();

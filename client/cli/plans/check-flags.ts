@@ -7,6 +7,7 @@ import { parseDuration } from "../../../model/duration.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { readTextFileSync } from "../../text-file.ts";
 import { option, repeated } from "../command.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 export interface CheckFlags {
   readonly check?: readonly string[];
@@ -79,7 +80,7 @@ function argumentFields(check: string | undefined, text: string | undefined): Re
 
 async function fileChecks(path: string): Promise<readonly CheckSpec[]> {
   const { readCheckFile } = await import("../../../services/documents/checks/check-file.ts");
-  const { name, text } = readTextFileSync(path);
+  const { name, text } = readTextFileSync(path, INPUT_LIMITS.checks);
   const read = readCheckFile(name, text);
   if (read.kind === "ok") return read.value;
   throw new CliError({ code: "invalid-checks", message: `invalid check file ${name}`, diagnostics: read.diagnostics });

@@ -12,6 +12,7 @@ import type { Previews, StepDocuments } from "../../../plan/review/review-proced
 import { CliError } from "../../cli-error.ts";
 import { readTextFile, writeTextFile } from "../../text-file.ts";
 import type { Session } from "../session.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 export interface PlanDocuments {
   readonly plan: string;
@@ -131,7 +132,7 @@ export interface SavedPlan extends PlanDocuments {
 }
 
 export async function loadPlan(file: string): Promise<SavedPlan> {
-  return readPlanFile((await readTextFile(file)).text, file);
+  return readPlanFile((await readTextFile(file, INPUT_LIMITS.plan)).text, file);
 }
 
 /** Refuses any change to the file other than white space between its members. */

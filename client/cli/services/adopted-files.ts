@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { type WrittenService, servicesIn } from "../../../services/discovery/shared-services.ts";
 import { DOCUMENT_NAME, listFiles } from "../../list-files.ts";
 import { readTextFileSync } from "../../text-file.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 interface AdoptedFiles {
   readonly shared: readonly WrittenService[];
@@ -27,5 +28,5 @@ export async function adoptedFiles(directory: string | undefined, services: read
 }
 
 function readServices(path: string): readonly WrittenService[] {
-  return existsSync(path) ? servicesIn(path, readTextFileSync(path).text) : [];
+  return existsSync(path) ? servicesIn(path, readTextFileSync(path, INPUT_LIMITS.serviceFiles).text) : [];
 }

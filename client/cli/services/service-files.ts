@@ -4,9 +4,10 @@ import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import type { SubmittedFiles } from "../../../services/documents/origins.ts";
 import { usageError } from "../../cli-error.ts";
 import { DOCUMENT_NAME, listFiles } from "../../list-files.ts";
-import { type TextFile, readTextFile, readTextFileSync } from "../../text-file.ts";
+import { type TextFile, checkedFile, readTextFile, readTextFileSync, totalChecker } from "../../text-file.ts";
 import type { GitUser } from "../ci/git-checkout.ts";
 import { filesOfProcedures, proceduresAmong } from "./procedure-directories.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 export interface DirectoryOptions {
   readonly prune?: true;
@@ -52,12 +53,13 @@ export async function readDocuments(
       found.push(...(await read(path, root)));
     } else
       found.push({
-        ...(await readTextFile(path)),
+        ...(await readTextFile(path, INPUT_LIMITS.serviceFiles)),
         directory:
           kind?.isFile() === true && !(await isExported(dirname(path))) ? await realpath(dirname(path)) : undefined,
       });
   }
   const { files, skipped: ofTests } = await withoutTests(found, paths);
+  for (const file of files) checkedFile(file, INPUT_LIMITS.service);
   const procedures = await proceduresAmong([...ofProcedures], files);
   const skipped = [...new Set([...ofTests, ...[...ofProcedures].flatMap(({ directory }) => directory || [])])];
   if (directories.length === 0 && (prune ?? origin) !== undefined)
@@ -98,9 +100,10 @@ async function isExported(directory: string): Promise<boolean> {
 /** A file that holds only comments counts as deleted. */
 async function readDirectory(directory: string, root: string): Promise<readonly SubmittedFile[]> {
   const files: SubmittedFile[] = [];
+  const counted = totalChecker(directory, INPUT_LIMITS.serviceFiles);
   for (const path of await listFiles(directory, DOCUMENT_NAME, "follow")) {
     // Thousands of small files are read several times faster without the thread pool.
-    const file = readTextFileSync(path);
+    const file = counted(readTextFileSync(path, INPUT_LIMITS.serviceFiles));
     if (/^[ \t]*(?!---\s*$)[^\s#]/mu.test(file.text))
       files.push({ ...file, directory: [root, relative(directory, dirname(path))].filter(Boolean).join("/") });
   }

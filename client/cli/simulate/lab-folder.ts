@@ -1,10 +1,12 @@
 /** The files of `tenure simulate`: an inventory, and beside it a private folder with passwords, keys and configuration. */
 import { randomBytes } from "node:crypto";
-import { existsSync, lstatSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, lstatSync, mkdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import type { Labels } from "../../../model/device-metadata.ts";
 import { errorMessage } from "../../../runtime/error-message.ts";
 import { CliError } from "../../cli-error.ts";
+import { readUserBytesSync } from "../../../runtime/user-file.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 export interface LabDevice {
   readonly name: string;
@@ -47,7 +49,7 @@ export class LabFolder {
   writeInventory(text: string): "current" | "outdated" {
     return writing(() => {
       const last = this.#read("inventory");
-      if (this.#hasInventory() && readFileSync(this.#inventory, "utf8") !== last)
+      if (this.#hasInventory() && readUserBytesSync(this.#inventory, INPUT_LIMITS.inventory).toString() !== last)
         return text === last ? "current" : "outdated";
       this.#write("inventory", text);
       writeFileSync(this.#inventory, text);
@@ -61,7 +63,7 @@ export class LabFolder {
 
   #read(name: string): string | undefined {
     const path = join(this.path, name);
-    return existsSync(path) ? readFileSync(path, "utf8") : undefined;
+    return existsSync(path) ? readUserBytesSync(path, INPUT_LIMITS.simulator).toString() : undefined;
   }
 
   #write(name: string, text: string): string {

@@ -7,6 +7,7 @@ import { waitForPlan } from "../wait.ts";
 import { timeText } from "../output/value-text.ts";
 import { printDocument } from "../output/terminal-text.ts";
 import { presentPlan } from "../plans/new-plan.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 /** The `site` commands that need a server. */
 export function addExported(site: Command, cli: CliRun): void {
@@ -15,7 +16,7 @@ export function addExported(site: Command, cli: CliRun): void {
     summary: "Plan a new goal file for a host. FILE - is standard input.",
     examples: ["tenure site put studio studio.json"],
     run: async ({ session, args }) => {
-      const { text: goal } = await readTextFile(argument(args, 1));
+      const { text: goal } = await readTextFile(argument(args, 1), INPUT_LIMITS.load);
       const params = { host: argument(args, 0) };
       const { submission } = await session.api.call("POST /v1/hosts/:host/goals", { params, body: { goal } });
       const plan = await waitForPlan(session, submission);

@@ -9,6 +9,7 @@ import { counted } from "../../../plan/text/value-text.ts";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { type ContractSchemas, readContractSchemas } from "../../../hosts/contract-schemas.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 export interface CompileOptions {
   readonly services: string;
@@ -31,10 +32,10 @@ export async function writeGoal(session: Session, options: CompileOptions): Prom
     throw usageError("--project runs the contract's own projector: name a checkout with --tendcf or TENDCF_DIR");
   const contract = directory === undefined ? undefined : await readContract(directory);
   const [services, roles, writers, deviceTrust] = await Promise.all([
-    readTextFile(options.services),
-    readTextFile(options.roles),
-    readTextFile(options.writers),
-    readTextFile(options.deviceTrust),
+    readTextFile(options.services, INPUT_LIMITS.site),
+    readTextFile(options.roles, INPUT_LIMITS.site),
+    readTextFile(options.writers, INPUT_LIMITS.site),
+    readTextFile(options.deviceTrust, INPUT_LIMITS.site),
   ]);
   const { host, platform, hostKey, out } = options;
   const texts = { services, roles, writers, deviceTrust };
@@ -70,7 +71,9 @@ async function readContract(directory: string): Promise<ContractSchemas> {
     throw unreadable(schemas, error);
   });
   const files = names.filter((name) => name.endsWith(".schema.json")).sort();
-  const read = readContractSchemas(await Promise.all(files.map((name) => readTextFile(join(schemas, name)))));
+  const read = readContractSchemas(
+    await Promise.all(files.map((name) => readTextFile(join(schemas, name), INPUT_LIMITS.site))),
+  );
   if (read.kind === "ok") return read.value;
   const message = `${directory} is not a usable checkout of the tendcf contract`;
   throw new CliError({ code: "site-contract", message, diagnostics: read.diagnostics });

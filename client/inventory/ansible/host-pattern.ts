@@ -1,12 +1,15 @@
 /** Host patterns such as `leaf[01:20:2].example.net:830` and `rack-[a:c]`. */
 import { MAX_HOSTS, invalidInventory } from "../host.ts";
 
+const MAX_LENGTH = 1_000;
 const LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
 
 export function expandPattern(
   pattern: string,
   source: string,
 ): { readonly names: readonly string[]; readonly port: number | undefined } {
+  if (pattern.length > MAX_LENGTH)
+    throw invalidInventory(source, `expected a host or a range of at most ${String(MAX_LENGTH)} characters`);
   const [, host = pattern, port] = /^((?:[^:[]|\[[^\]]*\])+):(\d+)$/u.exec(pattern) ?? [];
   let names = [""];
   for (const [index, part] of host.split(/\[([^\]]*)\]/u).entries()) {

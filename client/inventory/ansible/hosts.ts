@@ -2,21 +2,25 @@
 import { existsSync } from "node:fs";
 import { basename, join, relative, sep } from "node:path";
 import { listFiles } from "../../list-files.ts";
-import { readTextFile } from "../../text-file.ts";
+import { readTextFile, totalChecker } from "../../text-file.ts";
 import { hostOf } from "../grouped-host.ts";
 import type { Host } from "../host.ts";
 import type { InventoryFilter, Skip } from "../../../model/inventory/secret-filter.ts";
 import { type Vars, scalarText } from "../../../model/inventory/variables.ts";
 import { foreignYaml, layered, varsOf } from "../variables.ts";
 import type { AnsibleGroups } from "./groups.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
+import { type ValueBudget, valuesIn, valuesInLayers } from "../value-budget.ts";
+import { getOrCreate } from "../../../model/grouped.ts";
 
 const EXTENSION = /\.(?:ya?ml|json)$/u;
 const SUFFIXES = ["", ".yml", ".yaml", ".json"];
 
 interface FileVars {
-  readonly vars?: Vars;
+  /** One for each file. */
+  readonly layers: Vars[];
   /** The path of a vault file. */
-  readonly unread?: string;
+  unread?: string;
 }
 
 /** `folder` is undefined for standard input. */
@@ -28,18 +32,18 @@ export async function ansibleHosts(
   const { skip } = filter;
   const members = [...groups.hosts.values()].map((host) => ({ ...host, groups: groups.groupsOf(host) }));
   const groupNames = new Set(members.flatMap((host) => host.groups.map(({ name }) => name)));
-  const groupFiles = await varsFiles(folder && join(folder, "group_vars"), groupNames, skip);
-  const hostFiles = await varsFiles(folder && join(folder, "host_vars"), groups.hosts, skip);
+  const groupFiles = await varsFiles(folder && join(folder, "group_vars"), groupNames, skip, groups.budget);
+  const hostFiles = await varsFiles(folder && join(folder, "host_vars"), groups.hosts, skip, groups.budget);
+  const layersOf = (host: Omit<(typeof members)[number], "source">): readonly Vars[] => [
+    ...host.groups.map(({ vars }) => vars),
+    ...host.groups.flatMap(({ name }) => groupFiles.get(name)?.layers ?? []),
+    host.vars,
+    ...(hostFiles.get(host.name)?.layers ?? []),
+  ];
+  for (const host of members) groups.budget.spend(host.source, valuesInLayers(layersOf(host)));
   return members.flatMap(({ name, source, ...host }) => {
     const names = host.groups.map((group) => group.name);
-    const all = Object.entries(
-      layered([
-        ...host.groups.map(({ vars }) => vars),
-        ...names.map((each) => groupFiles.get(each)?.vars),
-        host.vars,
-        hostFiles.get(name)?.vars,
-      ]),
-    );
+    const all = Object.entries(layered(layersOf({ name, ...host })));
     const connection = Object.fromEntries(all.filter(([key]) => key.startsWith("ansible_")));
     const hasAddress = ["ansible_host", "ansible_ssh_host", "tenure_address"].some((each) =>
       all.some(([key]) => key === each),
@@ -90,21 +94,27 @@ async function varsFiles(
   folder: string | undefined,
   names: Pick<ReadonlySet<string>, "has">,
   skip: Skip,
+  budget: ValueBudget,
 ): Promise<ReadonlyMap<string, FileVars>> {
   const found = new Map<string, FileVars>();
   if (folder === undefined || !existsSync(folder)) return found;
+  const counted = totalChecker(folder, INPUT_LIMITS.inventory);
   for (const path of await listFiles(folder, /[^~]$/u, "follow")) {
     const [first = "", below] = relative(folder, path).split(sep);
     const name = below === undefined ? first.replace(EXTENSION, "") : first;
     if (!names.has(name) || (below !== undefined && basename(path).includes(".") && !EXTENSION.test(path))) continue;
     if (first !== SUFFIXES.map((suffix) => name + suffix).find((each) => existsSync(join(folder, each)))) continue;
-    const file = await readTextFile(path, { fallback: "windows-1252" });
-    const earlier = found.get(name);
+    const file = counted(await readTextFile(path, INPUT_LIMITS.inventory, { fallback: "windows-1252" }));
+    const own = getOrCreate(found, name, (): FileVars => ({ layers: [] }));
     // A vault file is sometimes left decrypted.
     if (file.text.startsWith("$ANSIBLE_VAULT") || (below !== undefined && /vault|secret/iu.test(basename(path)))) {
       skip("secret", path);
-      found.set(name, { ...earlier, unread: path });
-    } else found.set(name, { ...earlier, vars: layered([earlier?.vars, varsOf(foreignYaml(file))]) });
+      own.unread = path;
+    } else {
+      const vars = varsOf(foreignYaml(file));
+      budget.spend(path, valuesIn(vars));
+      own.layers.push(vars);
+    }
   }
   return found;
 }

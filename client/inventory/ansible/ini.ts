@@ -1,18 +1,20 @@
 /** Ansible's INI inventory. It is not general INI: host lines are split like shell words, and values are Python literals. */
 import { readYamlDocument } from "../../../codec/yaml/read-yaml.ts";
 import type { Variable } from "../../../model/device-metadata.ts";
-import type { TextFile } from "../../text-file.ts";
+import { type TextFile, checkedFile } from "../../text-file.ts";
 import { invalidInventory } from "../host.ts";
 import type { Vars } from "../../../model/inventory/variables.ts";
 import { layered, numberOrText, variableOf } from "../variables.ts";
 import type { AnsibleGroups } from "./groups.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 const SECTION = /^\[([^:\]\s]+)(?::(\w+))?\]\s*(?:#.*)?$/u;
 /** No setting contains a space, so the rest of its line is a comment. */
 const COMMENTED_SETTING = /^((?:ansible_(?:host|port|connection|network_os)|tenure_\w+)\s*=\s*\S+)\s+[#;].*/u;
 const WORD = /(?:[^\s"'\\#]|\\.|"(?:\\.|[^"\\])*"|'[^']*')+|#.*|\S/gu;
 
-export function readIni({ name, text }: TextFile, groups: AnsibleGroups): void {
+export function readIni(file: TextFile, groups: AnsibleGroups): void {
+  const { name, text } = checkedFile(file, INPUT_LIMITS.inventoryRows);
   let [group, kind] = ["ungrouped", "hosts"];
   for (const [index, line] of text
     .split(/\r\n?|\n/u)
@@ -49,7 +51,7 @@ function wordsOf(line: string, source: string): readonly string[] {
 
 /** Outside its strings, a Python literal differs from YAML in None and tuples. Any other word makes it a string. */
 function asYaml(text: string): string {
-  const parts = text.split(/('[^']*'|"(?:\\.|[^"\\])*")/u);
+  const parts = text.split(/('[^']*'|"(?:\\.|[^"\\])*"?)/u);
   const isLiteral = parts.every((part, at) => at % 2 === 1 || /^(?:[^\p{L}]|True|False|None)*$/u.test(part));
   if (!isLiteral) return text.startsWith("(") ? JSON.stringify(text) : text;
   return parts
@@ -70,6 +72,6 @@ function literal(given: string): Variable | undefined {
   const text = given.replace(/^(-?\d+|True|False|None)\s*#.*/u, "$1");
   if (text === "None") return undefined;
   if (text === "True" || text === "False") return text === "True";
-  const read = /^[[{"']|^\(.*,.*\)$/u.test(text) ? readYamlDocument("", asYaml(text), { foreign: true }) : undefined;
+  const read = /^[[{"']|^\([^,]*,.*\)$/u.test(text) ? readYamlDocument("", asYaml(text), { foreign: true }) : undefined;
   return read?.kind === "ok" ? variableOf(read.value) : numberOrText(text);
 }

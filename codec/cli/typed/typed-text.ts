@@ -1,7 +1,8 @@
 /** Text as people type it, or copy it from a terminal. Line numbers stay those of the original. */
 import type { Dialect } from "../dialect.ts";
-import { CliTextError, type Line, splitLines } from "../split-lines.ts";
+import { CliTextError, type Line, checkTextLimit, splitLines } from "../split-lines.ts";
 import { PROMPT, outputRows } from "./terminal-log.ts";
+import { INPUT_LIMITS, linesMessage } from "../../../model/input-limits.ts";
 
 export interface TypedText {
   readonly lines: readonly Line[];
@@ -62,6 +63,7 @@ function withoutCapture(text: string): string {
 
 /** Throws CliTextError. */
 export function typedText(text: string, dialect: Dialect): TypedText {
+  checkTextLimit(text);
   const rows = withoutCapture(text.replace(/^\uFEFF/u, "")).split(/\r{0,2}\n|\r/u);
   if (hasOwnLayout(dialect)) return printedText(rows, dialect);
   const kept = [...rows];
@@ -100,6 +102,14 @@ export function typedText(text: string, dialect: Dialect): TypedText {
   refuseRemnants(lines);
   if (!looksPrinted) refuseControls(lines, rows);
   return { lines, gaps, dropped, topRows, isIndented, looksPrinted };
+}
+
+/** Running a line takes several times the memory of reading it. Returns the text, or throws CliTextError. */
+export function runnable(text: TypedText): TypedText {
+  const { lines, remedy } = INPUT_LIMITS.cliCommands;
+  const beyond = everyLine(text.lines)[lines];
+  if (beyond === undefined) return text;
+  throw new CliTextError(beyond, `${linesMessage(lines, INPUT_LIMITS.cliCommands)}; ${remedy}`);
 }
 
 /** Such a platform is only read, and `exit` or `end` is a part of its configuration. */

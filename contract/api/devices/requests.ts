@@ -9,6 +9,7 @@ import { deviceSelection, durationField, strings } from "../common.ts";
 import { INVENTORY_BATCH } from "../protocol.ts";
 import type { Input, Output } from "../schema.ts";
 import type { PlanReader } from "../../plan-reader.ts";
+import { INVENTORY_DEVICES } from "../../../model/input-limits.ts";
 
 const text = z.string().min(1);
 
@@ -162,7 +163,10 @@ export type InventoryDevice = Input<typeof inventoryDevice>;
 
 export const inventoryRequest = z
   .strictObject({
-    devices: z.array(z.unknown()).max(20_000).describe("As for POST /v1/devices. An invalid one fails alone."),
+    devices: z
+      .array(z.unknown())
+      .max(INVENTORY_DEVICES)
+      .describe("As for POST /v1/devices. An invalid one fails alone."),
     preview: z.boolean().optional(),
     replace: z
       .enum(["groups", "all"])

@@ -1,5 +1,4 @@
 /** What each `sslmode` tries and verifies: https://www.postgresql.org/docs/current/libpq-ssl.html */
-import { readFile } from "node:fs/promises";
 import { BlockList, isIP, isIPv6 } from "node:net";
 import { join } from "node:path";
 import { type ConnectionOptions, type PeerCertificate, checkServerIdentity } from "node:tls";
@@ -7,6 +6,8 @@ import { errorCode } from "../../../runtime/durable-folder.ts";
 import { errorMessage } from "../../../runtime/error-message.ts";
 import { isMissing } from "../../disk/files.ts";
 import type { ConnectionUrl, Host } from "./connection-url.ts";
+import { readUserBytes } from "../../../runtime/user-file.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 export type Encryption = "tls" | "plain";
 
@@ -44,7 +45,10 @@ export async function tlsOptions({ sslMode, parameters }: ConnectionUrl, host: H
   async function read(name: "sslrootcert" | "sslcrl" | "sslcert" | "sslkey", standard: string) {
     const given = parameters[name];
     try {
-      return await readFile(given ?? join(process.env["HOME"] ?? "/", ".postgresql", standard));
+      return await readUserBytes(
+        given ?? join(process.env["HOME"] ?? "/", ".postgresql", standard),
+        INPUT_LIMITS.certificates,
+      );
     } catch (error) {
       if (given === undefined || (name === "sslrootcert" && !verifies && isMissing(error))) return undefined;
       throw new UnreadableFile(`cannot read ${name}: ${errorMessage(error)}`);

@@ -3,6 +3,7 @@ import ssh2, { type AnyAuthMethod, type BaseAgent, type ParsedKey } from "ssh2";
 import { ProviderError, ProviderErrorCode } from "../../error.ts";
 import { readIfPresent } from "./openssh-config.ts";
 import type { Hop } from "./route.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 /** What to try, in order, given the methods that the server accepts. */
 export type LoginPlan = (accepted: readonly string[]) => readonly AnyAuthMethod[];
@@ -119,7 +120,7 @@ async function openAgent(
 }
 
 async function readKeys(paths: readonly string[]): Promise<readonly ParsedKey[]> {
-  const texts = await Promise.all(paths.map(readIfPresent));
+  const texts = await Promise.all(paths.map((path) => readIfPresent(path, INPUT_LIMITS.secret)));
   return texts.map((text) => parseKey(text ?? "")).filter((key): key is ParsedKey => !(key instanceof Error));
 }
 

@@ -5,6 +5,7 @@ import { LEGACY_ALGORITHMS } from "./algorithms.ts";
 import { invalidConfig } from "./errors.ts";
 import { type KnownKey, knownKeys } from "./known-hosts.ts";
 import { type HostSettings, expandHome, hostSettings, readIfPresent } from "./openssh-config.ts";
+import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 export interface Hop {
   readonly host: string;
@@ -136,7 +137,7 @@ async function readKnownKeys(
     ...paths("globalknownhostsfile", ["/etc/ssh/ssh_known_hosts"]),
   ];
   const keys = files.map(async (path) =>
-    knownKeys({ path, text: (await readIfPresent(path)) ?? "" }, host, port, which),
+    knownKeys({ path, text: (await readIfPresent(path, INPUT_LIMITS.knownHosts)) ?? "" }, host, port, which),
   );
   return (await Promise.all(keys)).flat();
 }

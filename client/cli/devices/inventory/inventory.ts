@@ -8,7 +8,7 @@ import { matchesWildcard } from "../../../../model/wildcard.ts";
 import { CliError, usageError } from "../../../cli-error.ts";
 import { COLUMN_FORMS, columnOf, headerKey } from "../../../inventory/csv-columns.ts";
 import { DEVICE_NAME, deviceOf } from "../../../inventory/device-request.ts";
-import type { Host } from "../../../inventory/host.ts";
+import { type Host, MAX_HOSTS, invalidInventory } from "../../../inventory/host.ts";
 import { FORMATS, type Format, readInventory } from "../../../inventory/read-inventory.ts";
 import { type MetadataOptions, metadataOf, metadataOptions } from "../metadata.ts";
 import { type SettingOptions, pair, settingOptions, settingsOf } from "../settings.ts";
@@ -18,6 +18,8 @@ import { type InventoryReport, inventoryText } from "./inventory-text.ts";
 import { INVENTORY_BATCH } from "../../../../contract/api/protocol.ts";
 import type { Session } from "../../session.ts";
 import { waitForRun } from "../../wait.ts";
+import { countText } from "../../../../model/input-limits.ts";
+import { STANDARD_INPUT } from "../../../../runtime/user-file.ts";
 
 interface LoadOptions extends SettingOptions, MetadataOptions {
   readonly preview?: true;
@@ -72,6 +74,7 @@ async function load({ session, args, options }: CommandCall<LoadOptions>): Promi
   const { modules, ...settings } = await settingsOf(options);
   const all = entriesOf(chosen(hosts, options), { ...settings, ...(await metadataOf(options)) });
   const entries = all.filter((each) => "device" in each);
+  checkDeviceCount(argument(args, 0), entries.length);
   const replace = options.replace === true ? "all" : ["ansible", "nornir"].includes(format) ? "groups" : undefined;
   const body: InventoryRequest = { preview: true, replace, modules, devices: entries.map(({ device }) => device) };
   const { rows, moduleFolder } = await session.api.call("POST /v1/inventory", { body });
@@ -88,6 +91,16 @@ async function load({ session, args, options }: CommandCall<LoadOptions>): Promi
   const report: InventoryReport = { format, preview: options.preview === true, devices, skipped, notes };
   session.result(report, () => inventoryText(report));
   return devices.some(({ action }) => action === "failed") ? ExitCode.failed : ExitCode.ok;
+}
+
+/** The server would refuse the request too, but cannot name the file. */
+function checkDeviceCount(path: string, count: number): void {
+  if (count <= MAX_HOSTS) return;
+  throw invalidInventory(
+    path === "-" ? STANDARD_INPUT : path,
+    `${countText(count)} devices; the limit for one load is ${countText(MAX_HOSTS)}`,
+    "load a part with --select, or split the inventory",
+  );
 }
 
 function mappedColumn(text: string): readonly [string, string] {

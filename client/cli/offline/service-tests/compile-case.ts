@@ -53,7 +53,8 @@ async function compilePut(
       ...compilation.devices.flatMap(({ name, findings }) => onDevice(name, findings)),
     ]);
   } catch (error) {
-    if (error instanceof CliError && error.body.code === "refused") return failure(error.body.diagnostics ?? []);
+    if (error instanceof CliError && error.body.code === "refused" && error.body.diagnostics !== undefined)
+      return failure(error.body.diagnostics);
     throw error;
   }
 }

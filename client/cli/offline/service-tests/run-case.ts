@@ -14,6 +14,7 @@ import { type CaseProblem, type CaseResult, invalidTest } from "./case-result.ts
 import { compileCase } from "./compile-case.ts";
 import type { TestCase } from "./test-file.ts";
 import type { DiagnosticPattern } from "./test-schema.ts";
+import { INPUT_LIMITS } from "../../../../model/input-limits.ts";
 
 type Verdict = Pick<CaseResult, "status" | "problems">;
 
@@ -91,7 +92,9 @@ function matches({ code, text }: DiagnosticPattern, diagnostic: Diagnostic): boo
 async function outputProblems(path: string, output: string): Promise<readonly CaseProblem[]> {
   const exists = existsSync(path);
   // Git and editors change line ends.
-  const expected = exists ? (await readTextFile(path)).text.replace(/\r\n?/gu, "\n").replace(/(?<!\n)\n*$/u, "\n") : "";
+  const expected = exists
+    ? (await readTextFile(path, INPUT_LIMITS.serviceFiles)).text.replace(/\r\n?/gu, "\n").replace(/(?<!\n)\n*$/u, "\n")
+    : "";
   if (expected === output) return [];
   const options = { context: 2, headerOptions: FILE_HEADERS_ONLY };
   const diff = createTwoFilesPatch("expected", "actual", expected, output, undefined, undefined, options);

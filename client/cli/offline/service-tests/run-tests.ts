@@ -12,6 +12,7 @@ import { isMeantAsTest } from "./find-tests.ts";
 import { runCase } from "./run-case.ts";
 import { type TestCase, readTestFile } from "./test-file.ts";
 import { type JunitCase, junitXml } from "../../output/junit.ts";
+import { INPUT_LIMITS } from "../../../../model/input-limits.ts";
 
 export interface ServiceTestOptions {
   readonly update?: true;
@@ -61,7 +62,9 @@ async function casesAt(path: string): Promise<readonly Found[]> {
   const isDirectory = (await stat(path).catch(() => undefined))?.isDirectory() === true;
   const found: Found[] = [];
   for (const name of isDirectory ? await listFiles(path, DOCUMENT_NAME, "follow") : [path]) {
-    const file = await readTextFile(name).catch((error: unknown) => unusable(name, invalidTest(error)));
+    const file = await readTextFile(name, INPUT_LIMITS.serviceFiles).catch((error: unknown) =>
+      unusable(name, invalidTest(error)),
+    );
     if ("status" in file) found.push(file);
     else if (isMeantAsTest(file)) {
       const read = readTestFile(file);
