@@ -18,6 +18,8 @@ const NPM = peerPath("node-24", "node_modules", "npm", "bin", "npm-cli.js");
 const PACKAGE_FILE = `./tenure-${packageVersion()}.tgz`;
 const PLATFORM_PACKAGE = `@ladybugdb/core-${process.platform}-${process.arch}`;
 
+const INSTALL_MS = PATIENCE_MS * 5;
+
 const missing = [NODE, NPM].every(existsSync) ? undefined : "needs Node 24 and npm 12: scripts/install-peers node-24";
 
 let folder: string;
@@ -25,7 +27,9 @@ const installed = (...path: string[]): string => join(folder, "lib", "node_modul
 
 function environment(): NodeJS.ProcessEnv {
   // `npm test` passes on its own settings. Only those of the registry apply here.
-  const inherited = Object.entries(process.env).filter(([name]) => !/^npm_(?!config_(?:registry|cache)$)/iu.test(name));
+  const inherited = Object.entries(process.env).filter(
+    ([name]) => !/^npm_(?!config_(?:registry|cache|cafile|.*proxy|strict.ssl)$)/iu.test(name),
+  );
   return {
     ...Object.fromEntries(inherited),
     PATH: [dirname(NODE), join(folder, "bin"), process.env["PATH"]].join(delimiter),
@@ -37,7 +41,7 @@ function environment(): NodeJS.ProcessEnv {
 }
 
 async function run(program: string, ...args: string[]): Promise<string> {
-  return (await promisify(execFile)(program, args, { cwd: folder, env: environment() })).stdout;
+  return (await promisify(execFile)(program, args, { cwd: folder, env: environment(), timeout: INSTALL_MS })).stdout;
 }
 
 function startUp(): { readonly said: () => string; readonly hasEnded: () => boolean } {
@@ -56,10 +60,11 @@ describePeer("a global installation with npm 12", missing, () => {
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), "tenure-install-"));
     // `prepack` would delete dist/, which other tests are running.
-    await run(NODE, NPM, "pack", packageRoot, "--ignore-scripts", "--loglevel=error");
+    await run(NODE, NPM, "pack", packageRoot, "--ignore-scripts", "--no-update-notifier", "--loglevel=error");
     const quiet = ["--prefer-offline", "--no-audit", "--no-fund", "--no-update-notifier"];
-    await run(NODE, NPM, "install", "--global", `--prefix=${folder}`, ...quiet, PACKAGE_FILE);
-  }, PATIENCE_MS * 5);
+    // Tests run without NODE_EXTRA_CA_CERTS, and a registry mirror may have a private certificate authority.
+    await run(NODE, "--use-system-ca", NPM, "install", "--global", `--prefix=${folder}`, ...quiet, PACKAGE_FILE);
+  }, INSTALL_MS * 2);
 
   afterAll(() => rm(folder, { recursive: true, force: true }));
 
