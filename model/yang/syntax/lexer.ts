@@ -86,9 +86,10 @@ export class YangLexer {
       this.#line = 1;
       this.#counted = this.#lineStart = this.#text.startsWith("\uFEFF") ? 1 : 0;
     }
-    for (;;) {
+    while (this.#counted < offset) {
       const newline = this.#text.indexOf("\n", this.#counted);
-      if (newline < 0 || newline >= offset) break;
+      this.#counted = newline < 0 ? this.#text.length : newline;
+      if (this.#counted >= offset || newline < 0) break;
       this.#line += 1;
       this.#lineStart = newline + 1;
       this.#counted = newline + 1;
