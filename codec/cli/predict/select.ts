@@ -1,14 +1,23 @@
 /** Finds the lines that a selector names. */
 import { compareText } from "../../../model/compare-text.ts";
 import { getOrCreate } from "../../../model/grouped.ts";
-import { sortKey } from "../../../model/natural-order.ts";
 import { matchGrammar } from "../grammar/match-grammar.ts";
 import { ANY_REST, type Term, type Variables, WILDCARD, partsOf } from "../grammar/term.ts";
 import type { Route, Selector } from "../patterns/selector.ts";
-import { ownText } from "../statements.ts";
 import { wordsOf } from "../words.ts";
 import { blockOf } from "./state.ts";
-import { type Chain, type Entry, type Holder, findEntry, findHolder, isGroup, linesWith, wordsIn } from "./store.ts";
+import {
+  type Chain,
+  type Entry,
+  type Holder,
+  findEntry,
+  findHolder,
+  isGroup,
+  lastLine,
+  linesWith,
+  sortKeyOf,
+  wordsIn,
+} from "./store.ts";
 
 /** Where a rule or spelling is evaluated. */
 export interface Scope {
@@ -43,16 +52,16 @@ export function select(scope: Scope, selector: Selector): readonly Found[] {
 /** The last of `select`. Only a line that sorts after the best so far is parsed, and the newest are tried first. */
 export function selectLast(scope: Scope, selector: Selector): Found | undefined {
   let last: Found | undefined;
-  function* later(lines: Iterable<Entry>): Iterable<Entry> {
-    for (const line of [...lines].reverse())
-      if (last === undefined || sortKeyOf(line) > sortKeyOf(last.entry)) yield line;
+  const isLater = (line: Entry): boolean => last === undefined || sortKeyOf(line) > sortKeyOf(last.entry);
+  function* later(lines: ReadonlySet<Entry>): Iterable<Entry> {
+    // Usually this one matches, and the others need not be looked at.
+    const likely = lastLine(lines);
+    if (likely !== undefined && isLater(likely)) yield likely;
+    if (likely === undefined || !isLater(likely)) return;
+    for (const line of [...lines].reverse()) if (isLater(line)) yield line;
   }
   for (const found of matches(scope, selector, later)) last = found;
   return last;
-}
-
-function sortKeyOf(entry: Entry): string {
-  return (entry.sortKey ??= sortKey(entry.chain.map((each) => ownText(each)).join("\n")));
 }
 
 export function exists(scope: Scope, selector: Selector): boolean {
@@ -70,7 +79,7 @@ export function isBound(selector: Selector, variables: Variables): boolean {
 }
 
 /** Chooses among the candidates for the last step. */
-type Narrow = (lines: Iterable<Entry>) => Iterable<Entry>;
+type Narrow = (lines: ReadonlySet<Entry>) => Iterable<Entry>;
 
 function* matches(scope: Scope, selector: Selector, narrow: Narrow = (lines) => lines): Generator<Found> {
   for (const route of selector) {

@@ -8,9 +8,10 @@
 import { getOrCreate } from "../../../model/grouped.ts";
 import { type Children, type DataNode, childrenIn, hasChildren, nodeKey } from "../../../model/tree.ts";
 import type { Pattern } from "../pattern.ts";
-import { type Statement, wholeText } from "../statements.ts";
+import { type Statement, ownText, wholeText } from "../statements.ts";
 import { type Word, wordsOf } from "../words.ts";
 import { identityOf } from "../line-identity.ts";
+import { sortKey } from "../../../model/natural-order.ts";
 
 /** The statements from the top level down to a line. */
 export type Chain = readonly Statement[];
@@ -70,7 +71,7 @@ export function write({ parent, key, entry }: Write): Write {
   for (let holder: Holder | undefined = parent; holder !== undefined; holder = holder.parent) {
     holder.present = undefined;
     for (const [depth, index] of holder.indexes ?? []) {
-      for (const line of linesFrom(old, depth - distance)) for (const set of setsOf(index, line)) set.delete(line);
+      for (const line of linesFrom(old, depth - distance)) for (const set of setsOf(index, line)) removeLine(set, line);
       addTo(index, entry, depth - distance);
     }
     if (!isGroup(holder)) distance += 1;
@@ -150,7 +151,37 @@ export function linesWith(block: Holder, depth: number, words: readonly string[]
 }
 
 function addTo(index: WordIndex, entry: Entry | undefined, depth: number): void {
-  for (const line of linesFrom(entry, depth)) for (const set of setsOf(index, line)) set.add(line);
+  for (const line of linesFrom(entry, depth)) for (const set of setsOf(index, line)) addLine(set, line);
+}
+
+export function sortKeyOf(entry: Entry): string {
+  return (entry.sortKey ??= sortKey(entry.chain.map((each) => ownText(each)).join("\n")));
+}
+
+/** Of the sets that `lastLine` was asked about. Writes keep it current. */
+const lastLines = new WeakMap<ReadonlySet<Entry>, Entry>();
+
+/** In natural order; of equal lines the newest. */
+export function lastLine(lines: ReadonlySet<Entry>): Entry | undefined {
+  if (lines.size === 0) return undefined;
+  const last = lastLines.get(lines) ?? [...lines].reduce(laterOf);
+  lastLines.set(lines, last);
+  return last;
+}
+
+function laterOf(older: Entry, newer: Entry): Entry {
+  return sortKeyOf(newer) >= sortKeyOf(older) ? newer : older;
+}
+
+function addLine(set: Set<Entry>, line: Entry): void {
+  set.add(line);
+  const last = lastLines.get(set);
+  if (last !== undefined) lastLines.set(set, laterOf(last, line));
+}
+
+function removeLine(set: Set<Entry>, line: Entry): void {
+  set.delete(line);
+  if (lastLines.get(set) === line) lastLines.delete(set);
 }
 
 function setsOf(index: WordIndex, line: Entry): readonly Set<Entry>[] {

@@ -142,6 +142,21 @@ describe("an inventory", () => {
   });
 });
 
+test("entries of a prefix list without numbers follow the highest that is left", async () => {
+  const lines = ["permit 10.1.0.0/16", "seq 100 permit 10.2.0.0/16", "permit 10.3.0.0/16"].map(
+    (rule) => `ip prefix-list A ${rule}\n`,
+  );
+  const removed = "no ip prefix-list A seq 105 permit 10.3.0.0/16\nip prefix-list A permit 10.4.0.0/16\n";
+  const path = saved("list.cfg", `${lines.join("")}${removed}ip prefix-list A permit 10.5.0.0/16\n`);
+  const { out } = await runInProcess(["convert", "--profile", "cisco-ios-cli", "--to", "cli", path], {});
+  expect(out.match(/seq \d+ permit 10\.\d/gu)).toEqual([
+    "seq 5 permit 10.1",
+    "seq 100 permit 10.2",
+    "seq 105 permit 10.4",
+    "seq 110 permit 10.5",
+  ]);
+});
+
 test("an SSH configuration that includes a file again and again is refused", async () => {
   const part = saved("ssh/part", `#${"a".repeat(MIB)}\n`);
   const configFile = saved("ssh/config", `Include${` ${part}`.repeat(20)}\n`);
