@@ -28,7 +28,7 @@ const OTHERS: Readonly<Record<string, readonly string[]>> = {
     `${countText(INVENTORY_DEVICES)} devices in one load`,
     `${countText(INVENTORY_VALUES)} values, counting ranges and inherited variables`,
   ],
-  cliCommands: ["applies to `tenure load`, and to text that a device did not print"],
+  cliCommands: ["Applies to `tenure load`, and to text that a device did not print"],
   inventoryRows: [`${countText(INVENTORY_COLUMNS)} CSV columns`],
 };
 
