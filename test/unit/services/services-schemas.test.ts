@@ -4,6 +4,7 @@ import { Ajv2020, type ValidateFunction } from "ajv/dist/2020.js";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { jsonData, readYaml } from "../../../codec/yaml/read-yaml.ts";
+import { isSelector, parseSelector } from "../../../model/device-selector.ts";
 import { readServiceDocuments } from "../../../services/documents/documents.ts";
 import { type Fields, type Json, changedJson } from "../../support/changed-json.ts";
 import { valueOf } from "../../support/results.ts";
@@ -126,7 +127,7 @@ test("and of documents in which anything was changed", () => {
   const counts = { taken: 0, refused: 0 };
   fc.assert(
     fc.property(documents, (document) => {
-      fc.pre(kindIsKept(document));
+      fc.pre(kindIsKept(document) && !hasInvalidSelector(document));
       const { reader, schema } = verdicts(document);
       counts[reader ? "taken" : "refused"] += 1;
       expect([reader, JSON.stringify(document)]).toEqual([schema, JSON.stringify(document)]);
@@ -136,6 +137,12 @@ test("and of documents in which anything was changed", () => {
   // A law about refusals alone would say nothing.
   expect(Math.min(counts.taken, counts.refused)).toBeGreaterThan(100);
 });
+
+/** The reader parses selectors, which a JSON Schema cannot do. */
+function hasInvalidSelector({ targets }: Fields): boolean {
+  const texts = [targets, targets?.selector].flat().filter((target) => typeof target === "string");
+  return texts.some((text) => isSelector(text) && parseSelector(text).kind === "error");
+}
 
 /** The reader goes by `kind` before anything else. */
 function kindIsKept(document: Json): boolean {
