@@ -1,6 +1,7 @@
 /**
  * The limits of every file that a user supplies. They are checked before parsing, and `docs/reference/limits.md` is
- * generated from them. An input just below its limits must finish with a heap of 1 GiB.
+ * generated from them. An input just below its limits should finish with a heap of 1 GiB. Plan files need more,
+ * because the plan for a large device must not be refused.
  */
 
 /** Limits on the shape of a text, wherever it comes from. */

@@ -120,9 +120,10 @@ describe("an inventory", () => {
       "fleet.db",
       many(20_001, (index) => `sw${index}:ios\n`),
     );
-    expect((await refusal("inventory", "load", path, "--preview")).text).toContain(
-      `${path}: 20,001 devices; the limit for one load is 20,000`,
-    );
+    expect(await refusal("inventory", "load", path, "--preview")).toMatchObject({
+      exit: 2,
+      text: expect.stringContaining(`${path}: 20,001 devices; the limit for one load is 20,000`),
+    });
   });
 
   test.each([

@@ -8,7 +8,7 @@ import { matchesWildcard } from "../../../../model/wildcard.ts";
 import { CliError, usageError } from "../../../cli-error.ts";
 import { COLUMN_FORMS, columnOf, headerKey } from "../../../inventory/csv-columns.ts";
 import { DEVICE_NAME, deviceOf } from "../../../inventory/device-request.ts";
-import { type Host, MAX_HOSTS, invalidInventory } from "../../../inventory/host.ts";
+import { type Host, MAX_HOSTS } from "../../../inventory/host.ts";
 import { FORMATS, type Format, readInventory } from "../../../inventory/read-inventory.ts";
 import { type MetadataOptions, metadataOf, metadataOptions } from "../metadata.ts";
 import { type SettingOptions, pair, settingOptions, settingsOf } from "../settings.ts";
@@ -93,14 +93,15 @@ async function load({ session, args, options }: CommandCall<LoadOptions>): Promi
   return devices.some(({ action }) => action === "failed") ? ExitCode.failed : ExitCode.ok;
 }
 
-/** The server would refuse the request too, but cannot name the file. */
+/** The server would refuse the request with the same code, but cannot name the file. */
 function checkDeviceCount(path: string, count: number): void {
   if (count <= MAX_HOSTS) return;
-  throw invalidInventory(
-    path === "-" ? STANDARD_INPUT : path,
-    `${countText(count)} devices; the limit for one load is ${countText(MAX_HOSTS)}`,
-    "load a part with --select, or split the inventory",
-  );
+  const name = path === "-" ? STANDARD_INPUT : path;
+  throw new CliError({
+    code: "bad-request",
+    message: `${name}: ${countText(count)} devices; the limit for one load is ${countText(MAX_HOSTS)}`,
+    remedy: "load a part with --select, or split the inventory",
+  });
 }
 
 function mappedColumn(text: string): readonly [string, string] {
