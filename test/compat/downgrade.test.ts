@@ -1,6 +1,6 @@
 /** A release refuses the data of a newer one (case 380). The previous release is compiled from the Git history. */
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdtempSync, readdirSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
@@ -57,6 +57,10 @@ describe.skipIf(lacksHistory)("the previous release", () => {
     execFileSync("tar", ["xf", "source.tar"], { cwd: checkout });
     symlinkSync(join(packageRoot, "node_modules"), join(checkout, "node_modules"));
     execFileSync(process.execPath, ["scripts/compile.mjs"], { cwd: checkout });
+    // That release imports `lbug`, which has no binary without its install script. The platform's package is complete.
+    const platformPackage = join(packageRoot, "node_modules", `@ladybugdb/core-${process.platform}-${process.arch}`);
+    mkdirSync(join(checkout, "dist", "node_modules"));
+    symlinkSync(platformPackage, join(checkout, "dist", "node_modules", "lbug"));
     for (const name of ["store", "backend/open-backend", "backup/restore-backup"])
       old = { ...old, ...(await import(join(checkout, "dist", "graph", `${name}.js`))) };
   });
