@@ -45,6 +45,14 @@ test("the site has navigation, a search index and no dead links, and loads nothi
   expect(filesOf(site, /\.(?:html|css)$/u).filter((name) => external.test(read(site, name)))).toEqual([]);
 }, 600_000);
 
+test("a folder with other files is refused, and keeps them", async () => {
+  const folder = testFolder();
+  writeFileSync(join(folder, "notes.txt"), "mine");
+  const build = promisify(execFile)(process.execPath, [join(packageRoot, "scripts/docs/site.mjs"), "--out", folder]);
+  await expect(build).rejects.toThrow("has files that the build would delete");
+  expect(readdirSync(folder)).toEqual(["notes.txt"]);
+});
+
 function repositoryWith(readme: string): string {
   const root = testFolder();
   const empty = { "docs/README.md": "", "CONTRIBUTING.md": "", "CHANGELOG.md": "", "SECURITY.md": "" };
