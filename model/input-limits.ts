@@ -32,7 +32,7 @@ export const YAML_CHARACTERS = 4 * MIB;
 export const INVENTORY_DEVICES = 20_000;
 export const INVENTORY_COLUMNS = 1_000;
 /** Cells, or hosts, groups and variables after ranges are expanded and each host has inherited from its groups. */
-export const INVENTORY_VALUES = 3_000_000;
+export const INVENTORY_VALUES = 10_000_000;
 
 const CHECK_PATH = "check that this is the right file";
 /** A character has at most four bytes. */

@@ -1,6 +1,6 @@
 /** Ranges and inheritance multiply: a small inventory can give each of many hosts many variables. */
 import type { Variable } from "../../model/device-metadata.ts";
-import { INPUT_LIMITS, INVENTORY_VALUES, countText } from "../../model/input-limits.ts";
+import { INVENTORY_VALUES, countText } from "../../model/input-limits.ts";
 import type { Vars } from "../../model/inventory/variables.ts";
 import { invalidInventory } from "./host.ts";
 
@@ -16,7 +16,7 @@ export class ValueBudget {
     throw invalidInventory(
       source,
       `more than ${countText(INVENTORY_VALUES)} values with ranges and inherited variables, the limit for an inventory`,
-      INPUT_LIMITS.inventory.remedy,
+      "each host counts its groups' variables; remove large variables that Tenure does not need, or split the inventory",
     );
   }
 }

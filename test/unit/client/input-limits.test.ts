@@ -127,10 +127,10 @@ describe("an inventory", () => {
   });
 
   test.each([
-    ["wide.ini", `r[1:2000]\n[all:vars]\nbanner=${"a".repeat(60_000)}\n${many(1_000, (index) => `v${index}=1\n`)}`],
-    ["ranges.ini", `r[1:20000] ${many(200, (index) => ` v${index}=1`)}\n`],
+    ["wide.ini", `r[1:8000]\n[all:vars]\nbanner=${"a".repeat(60_000)}\n${many(1_000, (index) => `v${index}=1\n`)}`],
+    ["ranges.ini", `r[1:20000] ${many(600, (index) => ` v${index}=1`)}\n`],
   ])("%s is refused for what it expands to", async (name, text) => {
-    await expect(readInventory(saved(name, text))).rejects.toThrow("more than 3,000,000 values");
+    await expect(readInventory(saved(name, text))).rejects.toThrow("more than 10,000,000 values");
   });
 
   test("of Nornir may have a long chain of groups", async () => {
