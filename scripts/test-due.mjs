@@ -8,6 +8,7 @@ import { run } from "./lib/run.mjs";
 import { SetupError, root, runCommand, setUp } from "./lib/setup.mjs";
 
 const RECORD = "test/green-runs.json";
+const MACHINE_SETTINGS = ["TENURE_PEERS_DIR", "TENURE_TEMPORAL_DOWNLOAD", "TENURE_DEBIAN_MIRROR"];
 
 await runCommand(async () => {
   const [option, ...names] = process.argv.slice(2);
@@ -51,14 +52,19 @@ async function runAndRecord(campaigns, repository) {
   if (!isAsCommitted()) throw new SetupError("A run is recorded for a commit. Commit your changes first.");
   const failed = [];
   for (const { name, command } of campaigns) {
-    // With CI=true a missing peer fails, so a run that skipped its tests is not recorded.
-    const { code } = await run("sh", ["-c", command], { cwd: root, env: { ...process.env, CI: "true" } });
+    const { code } = await run("sh", ["-c", command], { cwd: root, env: wholeRunEnvironment() });
     if (!isAsCommitted()) throw new SetupError(`Files changed while ${name} ran, so it is not recorded.`);
     if (code === 0) record(name, commit);
     else failed.push(name);
   }
   if (failed.length > 0) throw new SetupError(`Failed: ${failed.join(", ")}.`);
   return 0;
+}
+
+/** Without the variables that shorten a run or rewrite its expectations. With CI=true, a missing peer fails. */
+function wholeRunEnvironment() {
+  const altersRun = (name) => /^(TENURE_|UPDATE_)/.test(name) && !MACHINE_SETTINGS.includes(name);
+  return { ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !altersRun(name))), CI: "true" };
 }
 
 function readRecord() {

@@ -24,6 +24,8 @@ export const IN_EVERY_RUN = [
 ];
 
 const CLI_ENGINE = ["{codec,plan,providers}/cli/**", "{services,server}/dialects/**", "services/lines/**"];
+/** What commands print. The guides show it. */
+const OUTPUT = ["client/**", "bin/**", "plan/{review,text}/**", "services/review/**"];
 const MAIN_JOB = tests("stories", "main-job");
 
 export const AREAS: readonly Area[] = [
@@ -38,12 +40,6 @@ export const AREAS: readonly Area[] = [
     sources: [".dependency-cruiser.mjs", ".oxlintrc.json", "biome.json", "scripts/check.mjs"],
     tests: tests("broken", "*"),
     story: [],
-  },
-  {
-    name: "manual",
-    sources: ["*.md", "{docs,examples}/**/*.md", "docs/images/**", "scripts/docs/**"],
-    tests: tests("integration/docs", "*"),
-    story: tests("unit/docs", "*"),
   },
   {
     name: "console",
@@ -71,12 +67,18 @@ export const AREAS: readonly Area[] = [
   {
     name: "procedures",
     sources: ["{services,plan,server,workflows}/procedure{,s}/**", "server/ci/procedures/**", "contract/procedure.ts"],
-    tests: [...tests("pipeline", "procedure*"), ...tests("peers", "frr-maintenance"), ...tests("model/weeks", "*")],
+    tests: [...tests("pipeline", "procedure*"), ...tests("peers", "frr-maintenance")],
     story: tests("pipeline", "procedures"),
   },
   {
     name: "pull requests",
-    sources: [...nouns("ci commits forges origins init"), "runtime/http/**", "examples/ci/**", "contract/commit.ts"],
+    sources: [
+      "examples/{brownfield,starter}/**",
+      ...nouns("ci commits forges origins init"),
+      "runtime/http/**",
+      "examples/ci/**",
+      "contract/commit.ts",
+    ],
     tests: [
       ...tests("pipeline", "forge-workflows held-commits held-puts-from-git origins pull-request* stock-runner"),
       ...tests("peers", "gitea-forge"),
@@ -85,7 +87,11 @@ export const AREAS: readonly Area[] = [
   },
   {
     name: "queries",
-    sources: ["analysis/{query,search,impact,compliance}/**", ...nouns("queries impact compliance")],
+    sources: [
+      "examples/compliance/**",
+      "analysis/{query,search,impact,compliance}/**",
+      ...nouns("queries impact compliance"),
+    ],
     tests: [
       ...tests("integration/queries", "*"),
       ...tests("integration/api", "api-impact compliance-report"),
@@ -164,6 +170,7 @@ export const AREAS: readonly Area[] = [
   {
     name: "transactions",
     sources: [
+      "{activities/control,graph/locks,simulator/faults}/**",
       "{server,graph}/transactions/**",
       "workflows/{transaction,rollout,fleet}/**",
       "activities/*.ts",
@@ -245,8 +252,20 @@ export const AREAS: readonly Area[] = [
     story: tests("model", "main-examples"),
   },
   {
+    name: "model of weeks",
+    sources: [
+      "server/{plans,calendars,procedures}/**",
+      "{plan/approval,analysis/calendars}/**",
+      "{plan,workflows}/procedure/**",
+      "workflows/plan/**",
+    ],
+    tests: tests("model/weeks", "*"),
+    story: [],
+  },
+  {
     name: "devices",
     sources: [
+      "{model,examples}/inventory/**",
       ...nouns("devices credentials running export secrets"),
       "{client/inventory,runtime/secrets,graph/running}/**",
       "{plan,workflows,activities/device}/device-test/**",
@@ -308,7 +327,7 @@ export const AREAS: readonly Area[] = [
   },
   {
     name: "command line",
-    sources: ["client/**", "bin/**", "plan/{review,text}/**", "services/review/**"],
+    sources: OUTPUT,
     tests: [
       ...tests("integration/client", "*"),
       ...tests("integration/api", "api-cli"),
@@ -325,6 +344,7 @@ export const AREAS: readonly Area[] = [
   {
     name: "server",
     sources: [
+      "graph/database/load-ladybug.ts",
       "{worker,runtime,deploy}/**",
       ...nouns("system workers background"),
       "Dockerfile",
@@ -344,5 +364,18 @@ export const AREAS: readonly Area[] = [
     sources: ["graph/{journal,schema,backup,start}/**", "plan/documents/**"],
     tests: tests("compat", "!(released-clis) */upgrade"),
     story: tests("compat", "plan-formats"),
+  },
+  {
+    name: "manual",
+    sources: [
+      "*.md",
+      "{docs,examples}/**/*.md",
+      "docs/images/**",
+      "scripts/docs/**",
+      ...OUTPUT,
+      "examples/{lab,brownfield,demo,starter}/**",
+    ],
+    tests: tests("integration/docs", "*"),
+    story: tests("unit/docs", "*"),
   },
 ];

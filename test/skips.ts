@@ -1,4 +1,5 @@
 /** The tests that may be skipped, and why. Any other skip fails the run. The first entry that matches gives the reason. */
+import { existsSync } from "node:fs";
 import { hasAmx, hasWholeHistory } from "./support/machine.ts";
 import type { ListedSkip } from "./support/listed-skips.ts";
 
@@ -62,6 +63,10 @@ export const SKIPS: readonly ListedSkip[] = [
     kind: "not available here",
     reason: "needs vendors' modules or recordings in TENURE_VENDOR_DIR or TENURE_DIALOGUE_DIR",
     files: ["test/vendors/*.test.ts"],
+    // A folder may have only some vendors' files, but a mistyped path must not pass.
+    holds: ["TENURE_VENDOR_DIR", "TENURE_DIALOGUE_DIR"].every(
+      (name) => isUnset(name) || existsSync(process.env[name]!),
+    ),
   },
   {
     kind: "not available here",

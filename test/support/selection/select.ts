@@ -68,7 +68,8 @@ export function changedAreas(areas: readonly Area[], changed: readonly string[])
 /** A path without an area, unless it is an input of particular tests. */
 function affectsEverything(project: Project, path: string): boolean {
   if (areasOfSource(project, path).length > 0 || path.endsWith(".test.ts")) return false;
-  if (!isTestInput(path)) return true;
+  // The product reads examples too, so their users among the tests are not all known.
+  if (!isTestInput(path) || path.startsWith("examples/")) return true;
   const isLoadedByEveryTest = project.references.usersOf(path).includes(CONFIGURATION);
   return isLoadedByEveryTest || testsUsing(project, path).length === 0;
 }

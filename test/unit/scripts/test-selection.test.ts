@@ -23,7 +23,7 @@ const FILES = {
   "test/slow/buy.test.ts": 'import "../kit/till.ts";\nread("test/slow/receipts");',
   "test/slow/refund.test.ts": 'import "../kit/till.ts";\nread("docs/refunds.md");',
   "test/slow/letters.test.ts": 'import "../../mail/send.ts";',
-  "test/slow/pages.test.ts": "",
+  "test/slow/pages.test.ts": 'read("examples/cart.yaml");',
 };
 const slow = (...names) => names.map((name) => `test/slow/${name}.test.ts`);
 const UNIT = ["test/unit/cart.test.ts", "test/unit/send.test.ts"];
@@ -51,6 +51,7 @@ describe("CI", () => {
 
   test.each([
     ["a folder without an area", "bank/pay.ts"],
+    ["an example without an area", "examples/cart.yaml"],
     ["the lock file", "package-lock.json"],
     ["a module that every test loads", "test/kit/clock.ts"],
     ["a fixture without a known user", "test/kit/data.json"],
