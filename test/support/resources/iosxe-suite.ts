@@ -59,6 +59,15 @@ export function iosxeSuite(release: "16.9" | "16.12" | "17.15", paths: readonly 
     return text;
   }
 
+  test("a new port for a syslog server with several ports names those that it deletes", async () => {
+    const udp = "/native/logging/host/ipv4-host-transport-list[ipv4-host='192.0.2.4']/transport/udp";
+    const entry = (number) => (isNew ? `port-config[port-number='${number}']` : `port[.='${number}']`);
+    await lab.configure({ [`${udp}/${entry(1514)}`]: undefined, [`${udp}/${entry(2514)}`]: undefined });
+    await put("Syslog", { servers: [{ address: "192.0.2.4", port: 1514 }] });
+    await lab.put([resource("Syslog", "syslog", { servers: [{ address: "192.0.2.4", port: 3514 }] })]);
+    expect(lab.warnings.join()).toContain("192.0.2.4 loses its other UDP ports: 2514");
+  });
+
   test("case 210: a peer keeps its route map, its shutdown and what it inherits", async () => {
     await given({
       [`${BGP}/peer-group/neighbor[id='CUSTOMERS']/remote-as`]: 65100,

@@ -149,6 +149,11 @@ function setHost(
   entry.succeeds(earlier(address) ?? earlier(replacedServer(request)));
   for (const host of hosts) if (host.entry.name !== entry.name) host.entry.remove();
   if (!hasPort) return;
+  const ports = hosts.find((host) => host.entry.name === entry.name)?.ports ?? [];
+  const unstated = ports.filter((each) => each !== earlierPort);
+  // A document without an earlier port is meant to replace a server's only port.
+  if (unstated.length > (earlierPort === undefined ? 1 : 0))
+    logging.warn("servers", `${address} loses its other UDP ports: ${unstated.join(", ")}`);
   const udp = entry.at("transport/udp").only();
   if (udp.supports("port-config")) udp.at("port-config", port).create();
   else udp.set("port", port);
