@@ -42,6 +42,10 @@ export class RpcLog {
     this.#now = now;
   }
 
+  get lastNumber(): number {
+    return this.#last;
+  }
+
   received({ protocol, session = 0, operation, role, datastore, persist, persistId }: ReceivedRequest): number {
     this.#last += 1;
     this.#records.set(this.#last, {

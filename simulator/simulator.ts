@@ -54,6 +54,11 @@ export interface SimulatorState {
   readonly saved: boolean;
 }
 
+interface LoggedEvent extends DeviceEvent {
+  /** The number of the last request that was received before the event. */
+  readonly lastRequest: number;
+}
+
 export interface Simulator {
   readonly name: string;
   readonly host: string;
@@ -71,7 +76,7 @@ export interface Simulator {
   /** The data nodes in those operations. */
   readonly edits: () => readonly ReceivedEdit[];
   /** Commits, rollbacks, saves and reboots, with running as XML. */
-  readonly events: () => readonly (Omit<DeviceEvent, "running"> & { readonly running: string })[];
+  readonly events: () => readonly (Omit<LoggedEvent, "running"> & { readonly running: string })[];
   /** Clears `rpcs`, `edits` and `events`. */
   readonly clearRpcs: () => void;
   readonly state: () => SimulatorState;
@@ -104,14 +109,14 @@ export interface Simulator {
  */
 export async function startSimulator(options: SimulatorOptions): Promise<Simulator> {
   const edits: ReceivedEdit[] = [];
-  const events: DeviceEvent[] = [];
+  const events: LoggedEvent[] = [];
+  const log = new RpcLog(options.logClock ?? Date.now);
   const device = createDevice(options, (edit) => edits.push(edit));
   device.subscribe((event) => {
-    events.push(event);
+    events.push({ ...event, lastRequest: log.lastNumber });
     if (device.datastores.pending === undefined) options.onSettled?.(configXml(event.running, device.recording));
   });
   const faults = new FaultTable();
-  const log = new RpcLog(options.logClock ?? Date.now);
   const setFaults = (next: readonly Fault[]): void => {
     for (const fault of next) {
       const problem = faultProblem(device.schema, fault);

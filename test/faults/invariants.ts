@@ -122,14 +122,25 @@ function verifiedFromNewLogin(requests: readonly RpcRecord[]): boolean {
     );
 }
 
-function* foreignEditsSurvive({ hadDraft, events, candidate, running, outcome }: DeviceEvidence): Iterable<string> {
+function* foreignEditsSurvive(device: DeviceEvidence): Iterable<string> {
+  const { hadDraft, events, candidate, running, outcome } = device;
   const ran = (text: string): boolean => events.some((event) => event.running.includes(text));
   if (ran(FOREIGN_DRAFT)) yield "another user's candidate edit was committed";
   // The device resets its candidate itself when the timer fires.
   if (hadDraft && !candidate.includes(FOREIGN_DRAFT) && !events.some(({ kind }) => kind === "timeout"))
     yield "another user's candidate edit was discarded";
-  if (ran(OUT_OF_BAND) && !running.includes(OUT_OF_BAND) && !JSON.stringify(outcome ?? {}).includes("notes/contact"))
+  const isUndone = ran(OUT_OF_BAND) && !running.includes(OUT_OF_BAND);
+  if (isUndone && !wasLostUnread(device) && !JSON.stringify(outcome ?? {}).includes("notes/contact"))
     yield "an out-of-band change was undone and not reported";
+}
+
+/** Whether the device itself dropped the out-of-band change, before any read could show it. */
+function wasLostUnread({ events, requests }: DeviceEvidence): boolean {
+  const hasChange = ({ running }): boolean => running.includes(OUT_OF_BAND);
+  const [made, lost] = [events.find(hasChange)!, events[events.findLastIndex(hasChange) + 1]];
+  if (lost?.kind !== "timeout" && lost?.kind !== "reboot") return false;
+  const between = requests.filter(({ number }) => number > made.lastRequest && number <= lost.lastRequest);
+  return !between.some(({ role, outcome }) => role === "read" && outcome === "ok");
 }
 
 function* othersAreNotBlocked({ healthy, outcome }: DeviceEvidence, { decided }: Evidence): Iterable<string> {
