@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { type TestProjectInlineConfiguration, defineConfig } from "vitest/config";
+import { LARGE_UNIT_TESTS } from "./test/areas.ts";
 import { builtImports } from "./test/support/built-imports.ts";
 import { PATIENCE_MS } from "./test/support/eventually.ts";
 import { CPU_TUNING } from "./test/support/v8-flags.ts";
@@ -109,7 +110,8 @@ export default defineConfig({
     hookTimeout: PATIENCE_MS * 2,
     expect: { poll: { timeout: PATIENCE_MS, interval: 50 } },
     projects: [
-      project("unit", ["unit", "golden"], { ...firstTier, isolate: false }),
+      project("unit", ["unit", "golden"], { ...firstTier, isolate: false, exclude: LARGE_UNIT_TESTS }),
+      project("large-unit", [], { ...firstTier, isolate: false, include: LARGE_UNIT_TESTS }),
       project("stories", ["stories"], { ...firstTier, ...shared }),
       project("model", [], { ...firstTier, ...shared, include: MODEL_EXAMPLES }),
       project("safety", [], { ...firstTier, ...withoutTemporal, include: ["test/safety/*.test.ts"] }),

@@ -18,6 +18,7 @@ const FIRST_TIER = { projects: ["unit", "safety", "stories", "model"], needs: ["
 /** What `npm run test:all` adds to it. */
 const SECOND_TIER = {
   projects: [
+    "large-unit",
     "property",
     "sweeps",
     "pipeline",
@@ -39,7 +40,7 @@ const BOTH_TIERS = { ...SECOND_TIER, projects: [...FIRST_TIER.projects, ...SECON
 const kinds = {
   all: BOTH_TIERS,
   changed: { ...BOTH_TIERS, since: "HEAD", selector: "filesForWorkingTree" },
-  quick: { projects: ["unit", "property"], needs: [] },
+  quick: { projects: ["unit", "large-unit", "property"], needs: [] },
   peers: { projects: ["peers"], needs: ["temporal", "tests", "yang"] },
   site: {
     projects: ["unit", "property", "site"],

@@ -15,11 +15,26 @@ const nouns = (names: string): string[] =>
 /** These need no server, so `npm run test:changed` runs all that import a changed file. */
 export const QUICK_TESTS = ["test/{unit,golden}/**"];
 
-/** Every CI run has these: the stored formats, replay, and one story for each third-party server. */
+/** These take over two seconds of CPU time each. They run in the second tier, so that `npm test` stays short. */
+export const LARGE_UNIT_TESTS = [
+  ...tests("golden", "whole-plan"),
+  ...tests("unit/resources", "stated-names document-notation srlinux-layout cli/reading cli/ports"),
+  ...tests("unit/client", "input-limits cli-offline-service"),
+  ...tests("unit/plan", "whole-requests state-entries"),
+  ...tests("unit/services", "services-limits nested/nested discovery/tenants"),
+  ...tests("unit/providers", "netconf-session gnmi/simulated-device restconf/simulated-device"),
+  ...tests("unit", "cli/access server/devices/managed-scope scripts/fuzz-targets worker/lost-threads"),
+];
+
+/** Every CI run has these beside `npm test`: the stored formats, replay, and one story for each third-party server. */
 export const IN_EVERY_RUN = [
+  ...LARGE_UNIT_TESTS,
   ...tests("compat", "releases plan-formats package-modules */upgrade"),
   ...tests("replay", "*"),
-  ...tests("peers", "pipeline-netconfd pipeline-gnmi restconf-opendaylight openssh frr-backups"),
+  ...tests(
+    "peers",
+    "pipeline-netconfd pipeline-gnmi restconf-opendaylight openssh frr-backups commit-classes gitea-forge",
+  ),
   ...tests("integration/postgres", "open-plan"),
 ];
 
@@ -30,7 +45,7 @@ const MAIN_JOB = tests("stories", "main-job");
 
 export const AREAS: readonly Area[] = [
   {
-    name: "first tier",
+    name: "unit and first tier",
     sources: ["bench/**", "test/{areas,skips,campaigns}.ts", "test/green-runs.json", "test/{unit,golden}/**/*.md"],
     tests: [...QUICK_TESTS, ...MAIN_JOB, ...tests("safety", "*"), ...tests("model", "main-examples")],
     story: tests("unit/scripts", "areas"),
@@ -81,7 +96,7 @@ export const AREAS: readonly Area[] = [
     ],
     tests: [
       ...tests("pipeline", "forge-workflows held-commits held-puts-from-git origins pull-request* stock-runner"),
-      ...tests("peers", "gitea-forge"),
+      ...tests("peers", "gitea-*"),
     ],
     story: tests("pipeline", "origins"),
   },

@@ -2,13 +2,9 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { checkSetup } from "../../server/ci/check-setup.ts";
 import { openForge } from "../../server/forges/open-forge.ts";
 import { eventually } from "../support/eventually.ts";
-import { badWeek } from "../support/forge/bad-week.ts";
-import { changeWeek } from "../support/forge/change-week.ts";
 import { forgeContract } from "../support/forge/forge-contract.ts";
 import { type GiteaRepository, createRepository } from "../support/forge/gitea-repository.ts";
 import { type Gitea, missingGitea, startGitea } from "../support/forge/gitea-server.ts";
-import { procedureFlow } from "../support/forge/procedure-flow.ts";
-import { pullRequestFlow } from "../support/forge/pull-request-flow.ts";
 import { describePeer } from "../support/peer-suite.ts";
 
 describePeer("Gitea", missingGitea, () => {
@@ -21,11 +17,6 @@ describePeer("Gitea", missingGitea, () => {
   afterAll(() => gitea.close());
 
   forgeContract(() => lab);
-  pullRequestFlow(() => gitea);
-  procedureFlow(() => gitea);
-  const isLong = process.env["TENURE_TEST_LONG"] !== undefined;
-  if (isLong) badWeek(() => gitea);
-  changeWeek(() => gitea, isLong ? ["after-merge", "before-merge"] : ["after-merge"]);
 
   test("a review that was a draft has both its times", async () => {
     await lab.push({ by: "alice", branch: "slow", files: { s: "1" } });

@@ -7,6 +7,7 @@ import { expect, test } from "vitest";
 test("the trees of public modules are those of pyang and yanglint", { timeout: 900_000 }, async () => {
   const child = spawn(process.execPath, ["scripts/test-yang.mjs", "--quick"], { stdio: ["ignore", "pipe", "inherit"] });
   const [output] = await Promise.all([text(child.stdout), once(child, "close")]);
-  expect(output, output).toMatch(/^[1-9]\d{2,} passed, 0 failed, 2 skipped$/mu);
+  // Skipped are the two large sets, and two modules that yanglint refuses.
+  expect(output, output).toMatch(/^[1-9]\d{2,} passed, 0 failed, 4 skipped$/mu);
   expect(child.exitCode).toBe(0);
 });
