@@ -81,6 +81,9 @@ function valuesIn(text, name) {
 }
 const distinct = (values) => [...new Set(values.map(String))].sort();
 
+/** It has `BGP state = Established up for 00:00:26`, a line that genieparser's expected result leaves out. */
+const STATE_WITHOUT_COMMA = "iosxe/tests/ShowBgpNeighbors/cli/equal/golden_output3_output.txt";
+
 describe.skipIf(!has(GENIE))("genieparser", () => {
   const cases = (parser) =>
     ["ios", "iosxe"].flatMap((os) =>
@@ -100,7 +103,8 @@ describe.skipIf(!has(GENIE))("genieparser", () => {
 
   test.for(cases("Show(?:Ip)?Bgp(?:All)?Neighbors"))("%s", async (file) => {
     const expected = expectedOf(file);
-    expect(distinct(await values(file, "bgp"))).toEqual(distinct(valuesIn(expected, "session_state")));
+    const states = file.endsWith(STATE_WITHOUT_COMMA) ? ["established"] : valuesIn(expected, "session_state");
+    expect(distinct(await values(file, "bgp"))).toEqual(distinct(states));
     const counts = valuesIn(expected, "prefixes_current");
     if (counts.length === 0) return;
     const found = [...(await values(file, "bgp-sent")), ...(await values(file, "bgp-received"))];
