@@ -20,6 +20,12 @@ test.each([
     "interface Vlan10\n   ip address 192.0.2.6/30",
     ["192.0.2.5/32"],
   ],
+  [IOS, "interface Vlan10\n ip address 192.0.2.5 255.255.255.252", "", ["192.0.2.4/30", "192.0.2.5/32"]],
+  [IOS, "interface Vlan10\n standby 1 ip 192.0.2.1", "interface Vlan10", []],
+  [IOS, "ip default-gateway 192.0.2.1", "", []],
+  [EOS, "ip route 0.0.0.0/0 192.0.2.1\nip route 0.0.0.0/0 192.0.2.2", "ip route 0.0.0.0/0 192.0.2.2", []],
+  [EOS, "interface Vlan10\n   ip address virtual 192.0.2.1/24", "interface Vlan10", ["192.0.2.0/24", "192.0.2.1/32"]],
+  ["frr", "ip route 198.51.100.0/24 192.0.2.1 table 10", "", []],
   ["frr", "vrf red\n ip route 198.51.100.0/24 blackhole\nexit-vrf", "", ["198.51.100.0/24@red"]],
   ["frr", "interface eth0\n ipv6 address 2001:db8::1/64\nexit", "", ["2001:db8::/64", "2001:db8::1/128"]],
 ])("on %s, the change from %j to %j deletes %j", async (name, before, after, expected) => {
