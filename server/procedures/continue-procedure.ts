@@ -29,6 +29,7 @@ import {
 } from "./run/open-procedure.ts";
 import { type ProcedureRun, hasChangedNetwork, readRun, taskText, isRunning } from "./run/procedure-run.ts";
 import { nextTask, progressLock, saveProgress } from "./run/progress.ts";
+import { awaitsUndrain } from "./run/stop.ts";
 
 export async function continueProcedure(
   context: RequestContext,
@@ -114,9 +115,10 @@ export async function procedureCommands(
     (await whyNotContinue(store, view, { actor: "", back })) === undefined;
   const mayPlanAgain = !isRunning(run) && view.state !== PlanState.applied && !(await busyRefusal(store, run));
   const isStale = run.progress.reasons[0]?.code === "stale";
+  const backPurpose = awaitsUndrain(run) ? "undrain without the check" : "go back under the same approval";
   const commands = [
     [!isStale && (await isAllowed()), "continue", continueCommand(run)],
-    [await isAllowed(true), "go back under the same approval", `tenure plan continue ${plan} --back`],
+    [await isAllowed(true), backPurpose, `tenure plan continue ${plan} --back`],
     [
       mayPlanAgain && !(await undoneRefusal(store, run)),
       "plan the remaining steps again",

@@ -130,6 +130,26 @@ test("a check before the undrain does not blame the change for what the drain to
   expect([reverted.state, statesOf(reverted)]).toEqual(["applied", "done,done,done,done"]);
 });
 
+test("a way back that fails its check names the loss, and the command that undrains", async () => {
+  const [router] = await routers("m1", "m2");
+  const describe = { name: "drain", set: { device: "m1", path: `${PORT}/config/description`, value: "drained" } };
+  const peer = `${BGP}/neighbors/neighbor[neighbor-address='192.0.2.9']`;
+  const addPeer = { set: { device: "m1", path: `${peer}/config/peer-as`, value: 9 } };
+  const plan = await lab.untilPause({ onFailure: "revert", steps: [describe, addPeer, CONFIRM, CHECK, UNDRAIN] });
+  await site.apply(await lab.plan(`set m2 ${PORT}/config/enabled false`));
+  const stopped = await lab.resume(plan);
+  const command = `tenure plan continue ${plan.plan} --back`;
+  expect(stopped.reasons.slice(1)).toMatchObject([
+    { message: expect.stringContaining("m1: BGP session 192.0.2.2: established -> ") },
+    { message: expect.stringContaining("the drain stays"), remedy: command },
+  ]);
+  expect(stopped.next).toContainEqual({ purpose: "undrain without the check", command });
+  expect(router.configXml("running")).toContain("drained");
+  expect(router.configXml("running")).not.toContain("192.0.2.9");
+  expect((await lab.resume(plan, { back: true })).state).toBe("aborted");
+  expect(router.configXml("running")).not.toContain("drained");
+});
+
 test("a device is not drained while its partner is down, also in a refresh that has only that device", async () => {
   const [first, second] = await site.imported(["e1", "e2"]);
   const plan = await lab.create({ each: ["e1", "e2"], checkEach: false, steps: [drain(), UNDRAIN, CONFIRM] });

@@ -13,7 +13,7 @@ import { precheckProblem } from "./precheck.ts";
 import { type ProcedureRun, isDrainedNow, presentPlan, presentStep, presentSteps, taskText } from "./procedure-run.ts";
 import { type Progress, nextTask } from "./progress.ts";
 import { checkState } from "./state-check.ts";
-import { failed, failedWithoutPartner } from "./stop.ts";
+import { failed, failedCheck, failedWithoutPartner } from "./stop.ts";
 import { unusableBaseline } from "./unusable-baseline.ts";
 
 /** A plan is stale at its start if anything on its devices changed in the seconds since it was made. */
@@ -94,7 +94,7 @@ async function afterCheck(
   if (failures.length === 0) return nextTask(progress);
   const failure = shortened(failureOf(run, "check-failed", failures.join("; ")));
   const reliesOnPartners = isDrainedNow(run) && (await roundPartners(store, run)).length > 0;
-  return reliesOnPartners ? { ...progress, attempt: { failure } } : failed({ ...run, progress }, failure);
+  return reliesOnPartners ? { ...progress, attempt: { failure } } : failedCheck({ ...run, progress }, failure);
 }
 
 /** To stay drained is safe only while the partners carry the traffic. */
@@ -105,7 +105,7 @@ async function afterPartnersAgain(
   result: ActionResult,
 ): Promise<Progress> {
   const problem = result.kind === "read" ? await lostPartner(context, run, result.reads) : undefined;
-  return problem === undefined ? failed(run, failure) : failedWithoutPartner(run, failure, problem);
+  return problem === undefined ? failedCheck(run, failure) : failedWithoutPartner(run, failure, problem);
 }
 
 function failureOf(run: ProcedureRun, code: ReasonCode, detail: string): Reason {

@@ -3,7 +3,14 @@ import { PlanState } from "../../../contract/plan-state.ts";
 import { isUndo, stepText } from "../../../plan/procedure/steps.ts";
 import { type Task, backTasks } from "../../../plan/procedure/tasks.ts";
 import { type Reason, type ReasonCode, fewReasons } from "../../../plan/review/reason.ts";
-import { type ProcedureRun, effectsOf, hasChangedNetwork, presentSteps, stepOfTask } from "./procedure-run.ts";
+import {
+  type ProcedureRun,
+  effectsOf,
+  hasChangedNetwork,
+  presentStep,
+  presentSteps,
+  stepOfTask,
+} from "./procedure-run.ts";
 import { type Progress, withTasks } from "./progress.ts";
 import { inheritedPlans } from "./temporary-steps.ts";
 
@@ -25,6 +32,20 @@ export function stopped({ progress }: ProcedureRun, reason: Reason): Progress {
 export function failed(run: ProcedureRun, reason: Reason): Progress {
   const turnsBack = run.terms.onFailure === "revert" && !run.progress.isGoingBack && whyNotBack(run) === undefined;
   return turnsBack ? goingBack(run, [reason]) : stopped(run, reason);
+}
+
+/** The way back has reverted the change, and has stopped at the check before the undrain. */
+export function awaitsUndrain(run: ProcedureRun): boolean {
+  return run.progress.isGoingBack && presentStep(run)?.kind === "check";
+}
+
+/** On the way back, the loss may be unrelated, or may have outlasted the change. Only a person can tell. */
+export function failedCheck(run: ProcedureRun, failure: Reason): Progress {
+  const progress = failed(run, failure);
+  if (!awaitsUndrain(run)) return progress;
+  const remedy = `tenure plan continue ${run.view.plan.plan} --back`;
+  const message = `the way back has reverted the change, but the drain stays because this check failed. To undrain without the check: ${remedy}`;
+  return stopped({ ...run, progress }, { code: "check-failed", message, remedy });
 }
 
 /** A check has failed under a drain, and a partner no longer carries the traffic. A way back then undrains at once. */
