@@ -13,3 +13,8 @@ export interface StateChange {
   readonly after?: StateRow["value"] | undefined;
   readonly verdict: (typeof VERDICTS)[number];
 }
+
+/** A count is lower than before, and is neither exempt nor a loss by itself. */
+export function isLowerCount({ verdict, before, after = 0 }: StateChange): boolean {
+  return verdict === "other" && typeof before === "number" && Number(after) < before;
+}

@@ -4,6 +4,7 @@ import { visibleText } from "../../model/visible-text.ts";
 import { deviceRanges } from "../review/device-ranges.ts";
 import { counted } from "../text/value-text.ts";
 import type { StateComparison } from "./compare-tables.ts";
+import { exceptHint } from "./except-hint.ts";
 import type { StateChange } from "./state-change.ts";
 import type { StateDiff } from "./snapshots.ts";
 import type { StateReport } from "./state-report.ts";
@@ -162,5 +163,7 @@ function reportLines(report: StateReport): readonly string[] {
   const { repeated, omitted = 0, before = "", after = "" } = report;
   const label = `${subjectText(report)} before and after${repeated ? " the batch wait" : ""}`;
   const rest = omitted > 0 ? [`  and ${String(omitted)} more. Run: tenure state diff ${before} ${after}`] : [];
-  return [...comparisonLines(label, report, omitted), ...rest];
+  // A revert takes no `except`.
+  const hint = report.checked && !report.isUndo ? exceptHint(report, omitted) : [];
+  return [...comparisonLines(label, report, omitted), ...rest, ...hint];
 }

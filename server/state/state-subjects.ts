@@ -6,6 +6,7 @@ import { compareText } from "../../model/compare-text.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import { type CheckTiming, type StateTerms, longestTiming } from "../../plan/documents/health-check.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
+import { exemptDeletions } from "../../plan/state/exempt-deletions.ts";
 import { type StateReport, type StateSubject, unreadReport } from "../../plan/state/state-report.ts";
 import { revertedPlan } from "../plans/stored-plan.ts";
 
@@ -24,24 +25,26 @@ export async function withStateReports(
   devices: readonly OpenedDevice[],
 ): Promise<readonly DeviceProgress[]> {
   const isRisky = devices.some(({ impact }) => (impact.disruptive ?? impact["session-reset"]) !== undefined);
-  const comparing = devices.filter(
-    ({ progress, state }) => progress.operations > 0 && (isRisky || state !== undefined),
-  );
+  const changed = devices.filter(({ progress }) => progress.operations > 0);
+  const comparing = changed.filter(({ state }) => isRisky || state !== undefined);
   if (comparing.length === 0) return devices.map(({ progress }) => progress);
   const earlier = await earlierReports(store, plan);
   const reports = comparing.flatMap(({ progress }) => earlier.get(progress.device) ?? []);
   const firstReads = new Map(reports.map(({ device, before }) => [device, before]));
   const undoOf = await undoTerms(store, plan);
-  const unread = (subject: StateSubject): StateReport =>
-    unreadReport({ ...subject, ...undoOf(subject.device), before: firstReads.get(subject.device) }, NOT_READ);
-  // With several devices, a deleted prefix may be one that moves, and a witness must not lose that.
-  const deleted = comparing.length === 1 ? comparing[0]?.deletedPrefixes : undefined;
-  const witnessReports = witnessesOf(comparing).map((witness) => unread({ ...witness, deleted }));
+  const writes = changed.map(({ progress, deletedPrefixes }) => ({ device: progress.device, deletedPrefixes }));
+  const deletedOn = exemptDeletions(writes);
+  const unread = (subject: StateSubject): StateReport => {
+    const { device } = subject;
+    const terms = { ...undoOf(device), deleted: deletedOn(device), before: firstReads.get(device) };
+    return unreadReport({ ...subject, ...terms }, NOT_READ);
+  };
+  const witnessReports = witnessesOf(comparing).map(unread);
   const members = new Set(comparing);
   return devices.map((each) => {
     if (!members.has(each)) return each.progress;
-    const { progress, state, checks = [], deletedPrefixes } = each;
-    const subject = { device: progress.device, name: progress.reference.name, deleted: deletedPrefixes };
+    const { progress, state, checks = [] } = each;
+    const subject = { device: progress.device, name: progress.reference.name };
     return {
       ...progress,
       stateTiming: longestTiming([state ?? BY_DEFAULT]),

@@ -9,7 +9,9 @@ import { visibleText } from "../../../model/visible-text.ts";
 import type { CheckStep, Step } from "../../../plan/documents/procedure-terms.ts";
 import { stepsInEffect } from "../../../plan/procedure/tasks.ts";
 import { compareTables } from "../../../plan/state/compare-tables.ts";
-import type { StateChange } from "../../../plan/state/state-change.ts";
+import { exceptHint } from "../../../plan/state/except-hint.ts";
+import { type DeviceWrite, exemptDeletions } from "../../../plan/state/exempt-deletions.ts";
+import { isLowerCount } from "../../../plan/state/state-change.ts";
 import type { ExpectedState, Subjects } from "../../../plan/state/expected-state.ts";
 import { assumedOriginal } from "../../../plan/state/gained-rows.ts";
 import { comparisonLines, stateFailures } from "../../../plan/state/state-text.ts";
@@ -52,7 +54,7 @@ export async function checkState(
   const requested = (await requestOf(store, run.view.plan)).rounds[run.progress.round];
   const originalReads = requested?.steps[presentSteps(run).indexOf(step)]?.original;
   const plans = plansInEffect(run, requested);
-  const deletedOn = await deletedPrefixes(store, plans);
+  const deletedOn = exemptDeletions(await writesOf(store, plans));
   const isOfOldRevert = run.isRevert && requested?.baseline === undefined;
   const results: CheckResult[] = [];
   for (const { device, name, gained = [], except = [] } of step.devices) {
@@ -66,12 +68,13 @@ export async function checkState(
       tolerance: step.tolerance,
       original,
     });
+    const hint = run.isRevert || run.progress.isGoingBack ? [] : exceptHint(comparison);
     results.push({
       failures: stateFailures(comparison)
         .slice(0, DEVICE_LINES)
         .map((text) => visibleText(`${name}: ${text}`)),
-      isRecovering: comparison.changes.some(hasFallen),
-      report: shortened(comparisonLines(`State of ${name}`, comparison), DEVICE_LINES),
+      isRecovering: comparison.changes.some(isLowerCount),
+      report: [...shortened(comparisonLines(`State of ${name}`, comparison), DEVICE_LINES), ...hint],
     });
   }
   return {
@@ -100,25 +103,17 @@ function plansInEffect(run: ProcedureRun, requested: RequestedRound | undefined)
   return [...(requested?.earlierPlans ?? []), ...inheritedPlans(run), ...own];
 }
 
-/** For each device. Those of the only changed device are exempt on the witnesses too. */
-async function deletedPrefixes(
-  store: GraphStore,
-  plans: readonly string[],
-): Promise<(device: string) => readonly string[]> {
-  const deleted = new Map<string, readonly string[]>();
+async function writesOf(store: GraphStore, plans: readonly string[]): Promise<readonly DeviceWrite[]> {
+  const writes: DeviceWrite[] = [];
   for (const plan of plans) {
     const view = await store.plan(plan);
     const sections = view === undefined ? {} : (await storedHeader(store, view.plan.digest)).sections;
     for (const digest of Object.values(sections)) {
-      const { device, deletedPrefixes: own = [] } = await storedSection(store, digest);
-      deleted.set(device, [...(deleted.get(device) ?? []), ...own]);
+      const { device, operations, deletedPrefixes } = await storedSection(store, digest);
+      if (operations.length > 0) writes.push({ device, deletedPrefixes });
     }
   }
-  return (device) => (deleted.size === 1 ? [...deleted.values()].flat() : (deleted.get(device) ?? []));
-}
-
-function hasFallen({ verdict, before, after = 0 }: StateChange): boolean {
-  return verdict === "other" && typeof before === "number" && Number(after) < before;
+  return writes;
 }
 
 function shortened(lines: readonly string[], most: number): readonly string[] {

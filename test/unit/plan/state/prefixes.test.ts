@@ -1,9 +1,11 @@
 /** The rule for prefixes, from reads of a small router to the failures of a check. */
 import { describe, expect, test } from "vitest";
 import { compareTables } from "../../../../plan/state/compare-tables.ts";
+import { exceptHint } from "../../../../plan/state/except-hint.ts";
+import { exemptDeletions } from "../../../../plan/state/exempt-deletions.ts";
 import { withPrefixLists } from "../../../../plan/state/list-prefixes.ts";
 import { UNKNOWN_ROUTING, startProblem } from "../../../../plan/state/required-tables.ts";
-import { comparisonLines, stateFailures } from "../../../../plan/state/state-text.ts";
+import { comparisonLines, stateFailures, stateReportLines } from "../../../../plan/state/state-text.ts";
 import { NO_MODEL, stateRow } from "../../../../plan/state/tables.ts";
 
 const [A, B, C] = ["198.51.100.0/28", "198.51.100.16/28", "198.51.100.32/28"];
@@ -69,6 +71,9 @@ async function failures(before, after, { original, prefixes, ...terms } = {}) {
   const expectations = { ...terms, original: original && (await read(original)) };
   return stateFailures(compareTables(await read(before, prefixes), await read(after, prefixes), expectations));
 }
+
+const withoutRoutes = (router) =>
+  countsOf(router).map((each) => (each.name === "routes" ? { name: "routes", problem: NO_MODEL } : each));
 
 const NONE = { interfaces: [], sessions: [] };
 const takesDown = (down) => ({ expected: { down: { ...NONE, ...down }, up: NONE } });
@@ -256,9 +261,7 @@ describe("counts", () => {
   });
 
   test("received prefixes decide on a device that gives no routes", () => {
-    const tables = (router) =>
-      countsOf(router).map((each) => (each.name === "routes" ? { name: "routes", problem: NO_MODEL } : each));
-    expect(stateFailures(compareTables(tables(receiving(A, B)), tables(receiving(A))))).toEqual([
+    expect(stateFailures(compareTables(withoutRoutes(receiving(A, B)), withoutRoutes(receiving(A))))).toEqual([
       "prefixes received from all peers (ipv4 unicast): 2 -> 1",
     ]);
   });
@@ -267,5 +270,63 @@ describe("counts", () => {
     const tables = countsOf(receiving(A));
     expect(startProblem(tables, UNKNOWN_ROUTING, { prefixes: [A] })).toContain("only counts of routes");
     expect(startProblem(tables, UNKNOWN_ROUTING, { prefixes: [A], isUndo: true })).toBeUndefined();
+  });
+});
+
+test("a deleted prefix is exempt on another device only if one device is changed", () => {
+  const deletes = { device: "r1", deletedPrefixes: [A] };
+  const exempt = (...writes) => ["r1", "r2", "witness"].map(exemptDeletions(writes));
+  expect(exempt(deletes, { device: "r1", deletedPrefixes: [B] })).toEqual(Array(3).fill([A, B]));
+  expect(exempt(deletes, { device: "r2" })).toEqual([[A], undefined, undefined]);
+});
+
+describe("the except that a failed check names", () => {
+  const entriesOf = (comparison, omitted) => exceptHint(comparison, omitted)[0]?.split("except: ")[1].split(", ");
+
+  function allowing(before, after, terms = {}) {
+    const except = entriesOf(compareTables(before, after, terms));
+    expect(stateFailures(compareTables(before, after, { ...terms, except }))).toEqual([]);
+    return except;
+  }
+
+  test("allows a moved best path on a device that gives no routes, and still guards the other peers", () => {
+    const router = (fromPartner, fromIsp = [A, B]) =>
+      withoutRoutes({ peers: { [ISP]: { received: fromIsp }, [PARTNER]: { received: fromPartner } } });
+    const except = allowing(router([A, B]), router([]));
+    expect(except).toEqual([`${PARTNER} (ipv4 unicast)`]);
+    expect(stateFailures(compareTables(router([A, B]), router([], [A]), { except }))).toHaveLength(1);
+  });
+
+  test("allows the prefixes of a removed customer on a router with a full table", async () => {
+    const before = { peers: { [CUSTOMER]: { received: [A] }, [ISP]: { sent: [A, B] } }, more: 1_000_000 };
+    const after = { ...sending(B), more: 1_000_000 };
+    expect(allowing(await read(before), await read(after), takesDown({ sessions: [CUSTOMER] }))).toEqual([
+      `${A}@default`,
+    ]);
+  });
+
+  test("allows a prefix that another device has deleted, in its VRF only", async () => {
+    const router = (received) => read({ vrf: "red", peers: { [PARTNER]: { received }, [ISP]: { sent: received } } });
+    expect(allowing(await router([A, B]), await router([B]))).toEqual([`${A}@red`]);
+  });
+
+  test("is not the count of an uplink, which could then fall to zero", () => {
+    const comparison = compareTables(countsOf(sending(A, B)), countsOf(sending(A)));
+    expect(entriesOf(comparison)).toEqual(["each prefix that is no longer counted"]);
+  });
+
+  test("says when it is incomplete", async () => {
+    const comparison = compareTables(await read(sending(...many(11))), await read(sending()));
+    expect(entriesOf(comparison).slice(9)).toEqual([expect.any(String), "and the other lost prefixes"]);
+  });
+
+  test("is left out if a session is lost too, and in a report or a revert", async () => {
+    expect(exceptHint(compareTables(await read(receiving(A)), await read({})))).toEqual([]);
+    const report = { name: "r1", after: "b", ...compareTables(await read(receiving(A)), await read(receiving())) };
+    const hasHint = (terms) =>
+      stateReportLines({ kind: "rolled-back", state: [{ ...report, ...terms }] }).some((line) =>
+        line.includes("except"),
+      );
+    expect([{ checked: true }, {}, { checked: true, isUndo: true }].map(hasHint)).toEqual([true, false, false]);
   });
 });
