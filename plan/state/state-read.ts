@@ -1,5 +1,5 @@
 /** One read of a device's tables, with the lookups that a comparison needs. */
-import { appendTo, getOrCreate } from "../../model/grouped.ts";
+import { getOrCreate } from "../../model/grouped.ts";
 import { type PrefixGroup, type StateRow, type StateTable, type TableName, isUp, tableIn } from "./tables.ts";
 import { type KeyParts, type Total, isSameScope, keyParts, sumOf, totalsOf } from "./totals.ts";
 
@@ -24,7 +24,7 @@ export class StateRead {
   readonly #tables: readonly StateTable[];
   readonly #rows = new Map<TableName, ReadonlyMap<string, StateRow>>();
   readonly #totals = new Map<TableName, ReadonlyMap<string, Total>>();
-  readonly #prefixes = new Map<string, Prefixes | undefined>();
+  readonly #prefixes = new Map<TableName, Map<string, Prefixes | undefined>>();
 
   constructor(tables: readonly StateTable[]) {
     this.#tables = tables;
@@ -64,9 +64,9 @@ export class StateRead {
 
   /** `key` is that of a total, or of a row of received prefixes. Undefined if they were only counted, or not read. */
   prefixes(table: TableName, key: string): Prefixes | undefined {
-    const id = `${table} ${key}`;
-    if (!this.#prefixes.has(id)) this.#prefixes.set(id, this.#listed(table, key));
-    return this.#prefixes.get(id);
+    const byKey = getOrCreate(this.#prefixes, table, () => new Map());
+    if (!byKey.has(key)) byKey.set(key, this.#listed(table, key));
+    return byKey.get(key);
   }
 
   /** Undefined if the read does not tell. */
@@ -93,7 +93,11 @@ export class StateRead {
 }
 
 function pathsOf(groups: readonly PrefixGroup[]): Prefixes["paths"] {
-  const paths = new Map<string, PrefixGroup[]>();
-  for (const group of groups) for (const prefix of group.prefixes) appendTo(paths, prefix, group);
+  const paths = new Map<string, readonly PrefixGroup[]>();
+  for (const group of groups) {
+    // Most prefixes are in one group, and share this array.
+    const alone = [group];
+    for (const prefix of group.prefixes) paths.set(prefix, paths.get(prefix)?.concat(alone) ?? alone);
+  }
   return paths;
 }

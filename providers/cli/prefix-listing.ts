@@ -4,6 +4,9 @@ import type { ListingRule } from "../../plan/device/profile/cli-tables.ts";
 import { type Groups, refusalIn } from "./output-groups.ts";
 import { refusedCommand, unknownOutput } from "./show-command.ts";
 
+/** Without leading zeros. */
+const IPV4_PREFIX = /^(?:(?:0|[1-9]\d*)\.){3}(?:0|[1-9]\d*)\/(?:[12]?\d|3[0-2])$/u;
+
 export interface NextHop {
   readonly port: string | undefined;
   readonly isUsable: boolean;
@@ -80,14 +83,15 @@ function* matchedLines(rule: ListingRule, command: string, output: string): Gene
 
 /** Each pattern continues where the last match ended. Undefined unless they reach the end of the line. */
 function groupsOfLine(patterns: readonly RegExp[], line: string): Groups | undefined {
-  const groups: Record<string, string | undefined> = {};
+  let groups: Record<string, string | undefined> | undefined;
   let rest = line;
   for (const pattern of patterns) {
     const match = pattern.exec(rest);
     if (match === null) continue;
-    for (const name in match.groups) groups[name] ??= match.groups[name];
+    if (groups === undefined) groups = match.groups;
+    else for (const name in match.groups) groups[name] ??= match.groups[name];
     rest = rest.slice(match[0].length);
-    if (rest === "") return groups;
+    if (rest === "") return groups ?? {};
   }
   return undefined;
 }
@@ -99,6 +103,7 @@ function problemWith(command: string, line: string, output: string): Error {
 
 /** IOS omits the length of a classful network, and that of the subnets below the heading `subnets`. */
 function fullPrefix(text: string, subnets: string | undefined): string | undefined {
+  if (isCanonicalIpv4(text)) return text;
   const [address = "", length] = text.split("/");
   if (address.includes(":"))
     return parseIpv6(address) !== undefined && Number(length) <= 128 ? canonicalPrefix(text) : undefined;
@@ -108,6 +113,15 @@ function fullPrefix(text: string, subnets: string | undefined): string | undefin
   const [headingAddress = "", headingLength = ""] = subnets?.split("/") ?? [];
   if (classfulNetwork(headingAddress) === network) return canonicalPrefix(`${address}/${headingLength}`);
   return network.startsWith(`${address}/`) ? network : undefined;
+}
+
+/** Nearly every IPv4 row is, and this test costs a fraction of formatting the prefix again. */
+function isCanonicalIpv4(text: string): boolean {
+  if (!IPV4_PREFIX.test(text)) return false;
+  const slash = text.indexOf("/");
+  const address = parseIpv4(text, 0, slash)?.reduce((sum, octet) => sum * 256 + octet, 0);
+  const length = Number(text.slice(slash + 1));
+  return address !== undefined && (length === 32 || address << length === 0);
 }
 
 function classfulNetwork(address: string): string {

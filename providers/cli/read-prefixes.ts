@@ -52,10 +52,12 @@ function prefixValues(prefix: string): Values {
 function usablePaths({ command, entries }: Listing, protocols: ReadonlyMap<string, string>): readonly RoutePath[] {
   const discarding = entries.filter(({ isBest, hops }) => isBest && !hops.some((hop) => hop.isUsable));
   const discarded = new Set(discarding.map(({ prefix }) => prefix));
-  return entries.flatMap(({ prefix, protocol: code, hops }) => {
+  const paths: RoutePath[] = [];
+  for (const { prefix, protocol: code, hops } of entries) {
     if (code === undefined || hops.length === 0) throw unknownOutput(command, `the route ${prefix} is incomplete`);
-    if (discarded.has(prefix)) return [];
+    if (discarded.has(prefix)) continue;
     const protocol = protocols.get(code) ?? code;
-    return hops.filter((hop) => hop.isUsable).map(({ port }) => ({ prefix, protocol, port }));
-  });
+    for (const { port, isUsable } of hops) if (isUsable) paths.push({ prefix, protocol, port });
+  }
+  return paths;
 }

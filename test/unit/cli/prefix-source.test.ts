@@ -208,3 +208,22 @@ test.for(["red | include x", "red\nreload", "red?", "all"])("the VRF %j is not s
   await expect(frr.routes({ ...IPV4, vrf })).rejects.toThrow("cannot be used in a command");
   expect(frr.commands).toEqual([]);
 });
+
+test.each([
+  ["0.0.0.0/0", "0.0.0.0/0"],
+  ["128.0.0.0/0", "0.0.0.0/0"],
+  ["192.0.2.128/25", "192.0.2.128/25"],
+  ["192.0.2.128/24", "192.0.2.0/24"],
+  ["192.0.2.255/31", "192.0.2.254/31"],
+  ["192.0.2.255/32", "192.0.2.255/32"],
+  ["192.0.02.0/24", "192.0.2.0/24"],
+  ["10.0.0.0/08", "10.0.0.0/8"],
+])("the listed prefix %s is read as %s", async (listed, prefix) => {
+  const router = await device(FRR, `*> ${listed} 0.0.0.0 0 64502 i\n`);
+  expect(await router.sent(PEER)).toEqual([prefix]);
+});
+
+test.each(["192.0.256.0/24", "192.0.2.0/33"])("a listing with the invalid prefix %s is refused", async (listed) => {
+  const router = await device(FRR, `*> ${listed} 0.0.0.0 0 64502 i\n`);
+  await expect(router.sent(PEER)).rejects.toThrow(listed);
+});
