@@ -20,8 +20,8 @@ export interface CheckFlags {
   readonly skipServiceChecks?: true;
 }
 
-const FORMS =
-  "interfaces, bgp, state, resources, interface=NAME, bgp-peer=ADDRESS[@VRF] or bgp-prefixes=PERCENT[@ADDRESS[@VRF]]";
+const WITHOUT_ARGUMENT = ["interfaces", "bgp", "state", "resources"] as const;
+const FORMS = `${WITHOUT_ARGUMENT.join(", ")}, interface=NAME, bgp-peer=ADDRESS[@VRF] or bgp-prefixes=PERCENT[@ADDRESS[@VRF]]`;
 
 export const checkFlags = (): readonly Option[] => [
   repeated("--check <check>", `roll back unless this is up afterwards: ${FORMS}; may be repeated`),
@@ -40,7 +40,7 @@ export const checkFlags = (): readonly Option[] => [
   option("--skip-service-checks", "leave out the health checks that services state"),
 ];
 
-/** Loads the check parsers only if a check is given, because they would slow the start of every plan command. */
+/** Loads the check parsers only for an argument or a file, because they double the CPU time of a command. */
 export async function checkOptions(flags: CheckFlags): Promise<CheckOptions> {
   const { check = [], checks: files = [], checkDelay: delay, settle, checkHold: hold } = flags;
   const timing = {
@@ -62,6 +62,8 @@ export async function checkOptions(flags: CheckFlags): Promise<CheckOptions> {
 }
 
 async function namedCheck(text: string): Promise<CheckSpec> {
+  const plain = WITHOUT_ARGUMENT.find((each) => each === text);
+  if (plain !== undefined) return { check: plain };
   const { checkSpecSchema } = await import("../../../services/documents/checks/check-spec.ts");
   const [, check, name] = /^([^=]*)(?:=(.*))?$/su.exec(text.trim()) ?? [];
   const fields = Object.entries({ check, ...argumentFields(check, name) });

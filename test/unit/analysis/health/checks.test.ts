@@ -233,6 +233,11 @@ describe("check files and options", () => {
     await expect(checkOptions({ check: ["bgp=1"] })).rejects.toThrow("invalid --check");
   });
 
+  it.each(["interfaces", "bgp", "state", "resources"])("read --check %s as the schema does", async (check) => {
+    const { checks } = await checkOptions({ check: [check] });
+    expect(checks).toEqual(checkFileSchema.parse({ checks: [{ check }] }).checks);
+  });
+
   it("match the published schema", () => {
     const file = "docs/schemas/checks.schema.json";
     const generated = `${JSON.stringify(z.toJSONSchema(checkFileSchema, { io: "input" }), null, 2)}\n`;
