@@ -12,6 +12,7 @@ import {
 import { againstPeer, elapsedFigure, runPeer } from "./fleet/against-peer.ts";
 import { changeFigures, providerFigures } from "./fleet/changes.ts";
 import { checkedChangeFigures } from "./fleet/checked-change.ts";
+import { fullTableFigures } from "./fleet/full-table.ts";
 import type { FleetShape } from "./fleet/devices.ts";
 import { memoryFigures, scaleFigures } from "./fleet/growth.ts";
 import { type FleetLab, withFleet } from "./fleet/lab.ts";
@@ -56,6 +57,7 @@ export const fleetBench: Bench = {
     running: (options) => runningFigures(shapeOf(options, 50), options.runs),
     state: (options) => stateReportFigures(shapeOf(options, 50), options.runs),
     checked: ({ runs }) => checkedChangeFigures(runs),
+    "full-table": fullTableFigures,
     held: heldFigures,
     procedure: (options) => procedureFigures(shapeOf(options, 10), options.runs),
     each: (options) => eachFigures(shapeOf(options, 200, SMALL_LEAFS)),

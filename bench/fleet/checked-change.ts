@@ -1,31 +1,45 @@
 /** The share of a state check in the CPU time of a change, on a real FRR router. Needs root. */
-import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { FrrRouter } from "../../client/demo/frr-router.ts";
-import type { PlanDetail } from "../../contract/api/plans/views.ts";
 import { eventually } from "../../test/support/eventually.ts";
 import { type Figure, type Sample, comparedFigure } from "../figure.ts";
 import { inTurn } from "../measure.ts";
-import { FleetLab, withTenure } from "./lab.ts";
-import { MODELS } from "./models.ts";
+import { STATE_CHECK, changeDescription, withRouter } from "./frr-lab.ts";
+import type { FleetLab } from "./lab.ts";
 
 const PREFIXES = 5_000;
-const CHECK = ["--check", "state"];
+/** For the work that a change leaves, such as garbage collection. */
+const SETTLE_MS = 20_000;
+/** One cycle of Temporal's long polls. */
+const IDLE_MS = 60_000;
 
 export async function checkedChangeFigures(runs: number): Promise<readonly Figure[]> {
   const routers = [await FrrRouter.start("edge"), await FrrRouter.start("isp")] as const;
   try {
     await advertise(...routers);
-    return await withTenure(async (folder, restart) => {
-      const lab = new FleetLab(folder, [], MODELS.plain, restart);
-      await add(lab, routers[0]);
-      const pair = await inTurn({ ours: () => change(lab, CHECK), peer: () => change(lab, []) }, { runs });
-      const name = `a checked change on a router with ${PREFIXES} prefixes, against one without the check`;
-      return [comparedFigure({ name, ...pair, atMost: 2 })];
-    });
+    return await withRouter(routers[0], (lab) => figuresOf(lab, runs));
   } finally {
     await Promise.all(routers.map((router) => router.stop()));
   }
+}
+
+/** A check lasts 45 s, and a change without it 2 s. The server's idle load in that time is no cost of either. */
+async function figuresOf(lab: FleetLab, runs: number): Promise<readonly Figure[]> {
+  const { ours, peer } = await inTurn({ ours: () => checked(lab), peer: () => changeDescription(lab, []) }, { runs });
+  const load = await idleLoad(lab);
+  const withoutIdle = ({ wall, cpu }: Sample): Sample => ({ wall, cpu: cpu - load * wall });
+  const name = `a checked change on a router with ${PREFIXES} prefixes, against one without the check`;
+  return [
+    comparedFigure({ name, ours: withoutIdle(ours), peer: withoutIdle(peer), atMost: 2 }),
+    comparedFigure({ name: `the same with the idle load of ${(100 * load).toFixed(1)} % of a core`, ours, peer }),
+  ];
+}
+
+/** CPU seconds for each second. */
+async function idleLoad(lab: FleetLab): Promise<number> {
+  await setTimeout(SETTLE_MS);
+  const { cpu, wall } = await lab.timed("idle", () => setTimeout(IDLE_MS));
+  return cpu / wall;
 }
 
 /** The edge gets the prefixes from its upstream, and advertises them back. So each of its three lists has them all. */
@@ -41,41 +55,10 @@ async function advertise(edge: FrrRouter, isp: FrrRouter): Promise<void> {
   await eventually("the routes", hasAll, { pauseMs: 500 });
 }
 
-async function add(lab: FleetLab, { name, port, login }: FrrRouter): Promise<void> {
-  const file = join(lab.folder, "login.json");
-  await writeFile(file, JSON.stringify(login), { mode: 0o600 });
-  const options = ["--provider", "cli", "--provider-option", "managementSource=127.0.0.1", "--accept-new-host-key"];
-  await lab.tenure(
-    "device",
-    "add",
-    name,
-    "--address",
-    `127.0.0.1:${port}`,
-    "--credentials",
-    `file:${file}`,
-    ...options,
-  );
-  await lab.importAll();
-}
-
-async function change(lab: FleetLab, flags: readonly string[]): Promise<Sample> {
-  const file = join(lab.folder, "change.cfg");
-  lab.mtu += 1;
-  await writeFile(file, `interface to-isp\n description circuit ${lab.mtu}\n`);
-  let id = "";
-  const sample = await lab.timed("change", async () => {
-    const { plan, digest } = JSON.parse(await lab.tenure("load", "edge", file, ...flags));
-    await lab.tenure("plan", "approve", plan, "--digest", digest);
-    id = plan;
-  });
-  if (flags === CHECK) await requireLists(lab, id);
-  return sample;
-}
-
-/** A check that has only counted would look cheap. */
-async function requireLists(lab: FleetLab, plan: string): Promise<void> {
-  const { outcomes } = JSON.parse(await lab.tenure("plan", "show", plan)) as PlanDetail;
-  const [report] = outcomes.flatMap(({ state = [] }) => state);
+async function checked(lab: FleetLab): Promise<Sample> {
+  const { report, ...sample } = await changeDescription(lab, STATE_CHECK);
+  // A check that has only counted would look cheap.
   if (report?.compared.includes("bgp-sent") !== true || report.counted !== undefined)
-    throw new Error(`plan ${plan} did not compare the prefixes`);
+    throw new Error("the check did not compare the prefixes");
+  return sample;
 }
