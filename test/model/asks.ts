@@ -79,6 +79,8 @@ export function askOf(network: Network, step: Request): Ask {
       return { kind: step.kind, service: network.nameOf(step.service), keep: step.keep };
     case "edit":
       return { kind: step.kind, place: step.place, value: valueAt(step.place, step.value) };
+    case "negate":
+      return { kind: step.kind, servers: step.servers };
     case "rollback":
       return { kind: step.kind, revision: picked([...network.revisions.keys()].slice(0, -1), step.pick)! };
     case "revert":

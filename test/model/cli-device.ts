@@ -3,7 +3,7 @@ import { parseConfig } from "../../simulator/shell/config-lines.ts";
 import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
 import { CREDENTIALS, USER } from "../support/pipeline-world.ts";
 import type { Account } from "./account.ts";
-import { cliConfig, nodesInLines } from "./notation.ts";
+import { cliConfig, nodesInLines, routeLines } from "./notation.ts";
 import type { Table } from "./tables.ts";
 
 export const PROFILE = { kind: "device-profile", name: "lab", provider: "cli", extends: "cisco-ios-cli" };
@@ -21,8 +21,12 @@ export const ROTATION_ENV = {
   TENURE_TEST_MISTYPED_PASSWORD: PASSWORDS[MISTYPED],
 };
 
+/** Undefined drops the connection. */
+type Fault = (line: string, run: () => string) => string | undefined;
+
 export class CliDevice {
   readonly #shell: ShellSimulator;
+  #fault: Fault | undefined;
 
   static async start(nodes: Table<string>, user: Account): Promise<CliDevice> {
     return new CliDevice(await ShellSimulator.start({ platform: "ios", config: cliConfig(nodes), user }));
@@ -30,6 +34,20 @@ export class CliDevice {
 
   private constructor(shell: ShellSimulator) {
     this.#shell = shell;
+    shell.fault = (line, run) => {
+      const reply = line.includes("show ip route") ? (): string => this.#withRoutes(run) : run;
+      return this.#fault === undefined ? reply() : this.#fault(line, reply);
+    };
+  }
+
+  /** The simulator runs no routing protocol, so the learned routes are static ones that last for one command. */
+  #withRoutes(run: () => string): string {
+    const { device } = this.#shell;
+    const { running } = device;
+    device.running = parseConfig(`${device.fullText()}\n${routeLines(this.nodes())}`);
+    const output = run();
+    device.running = running;
+    return output;
   }
 
   /** For `POST /v1/devices`. */
@@ -52,7 +70,7 @@ export class CliDevice {
   }
 
   setDown(isDown: boolean): void {
-    this.#shell.fault = isDown ? () => undefined : undefined;
+    this.#fault = isDown ? () => undefined : undefined;
   }
 
   accepts(reference: string): boolean {
@@ -61,7 +79,7 @@ export class CliDevice {
 
   /** Carries out the command, and drops the connection instead of a reply. */
   cutAfter(command: string): void {
-    this.#shell.fault = (line, run) => {
+    this.#fault = (line, run) => {
       const output = run();
       return line === command ? undefined : output;
     };
@@ -70,10 +88,10 @@ export class CliDevice {
   /** Refuses the command with this index in the next write. `meanwhile` gives the nodes that a colleague sets just before. */
   refuse(index: number, meanwhile: () => Table<string>): void {
     const shell = this.#shell;
-    shell.fault = (_line, run) => {
+    this.#fault = (_line, run) => {
       const start = shell.log.indexOf("configure terminal");
       if (start < 0 || shell.log.length < start + index + 2) return run();
-      shell.fault = undefined;
+      this.#fault = undefined;
       this.configure({ ...this.nodes(), ...meanwhile() });
       return "% Error: The table is full";
     };

@@ -1,5 +1,6 @@
 /** Sequences that a small random sample would miss. They are judged by the model, like the random ones. */
 import { NATIVE } from "./reference.ts";
+import { PHRASES } from "./searching.ts";
 import { APPROVED, type FileEdit, type Planning, type Step } from "./steps.ts";
 
 const OPEN: Planning = { ...APPROVED, fate: "open" };
@@ -122,6 +123,23 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
   "the undo of a refused CLI write leaves a colleague's line, and the next plan can write": [
     put("file", "s5", { kind: "fields", fields: { values: { a: "2", b: "2" } } }, { ...WHOLE, fate: "disturbed" }),
     put("file", "s5", NONE),
+  ],
+  "a short negation is refused, one that matches no line is a warning, and an exact one removes its line": [
+    put("file", "s5", { kind: "fields", fields: { pooled: true } }),
+    { kind: "negate", servers: "short", ...APPROVED },
+    { kind: "negate", servers: ["102"], ...APPROVED },
+    { kind: "negate", servers: ["102", "101"], ...APPROVED },
+  ],
+  "a state check undoes the loss of a prefix, but not its move, an excepted loss or the revert of a gain": [
+    put("file", "s5", leaf("a", "2"), { ...WHOLE, check: "state" }),
+    put("file", "s5", leaf("b", "3"), { ...WHOLE, check: "state" }),
+    { kind: "revert", pick: 0, ...WHOLE, check: "state" },
+    put("file", "s5", NONE, { ...WHOLE, check: "except" }),
+  ],
+  "a search finds the exported lines while desired and running configuration differ": [
+    { kind: "edit", place: "e1 a", value: "2", ...APPROVED },
+    { kind: "out-of-band", place: "cli a", value: "2", isChecked: true },
+    { kind: "search", phrases: PHRASES },
   ],
   "an open plan does not write to an untested CLI device after the permission is withdrawn": [
     put("file", "s5", leaf("a", "2"), { ...WHOLE, fate: "open" }),

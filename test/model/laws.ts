@@ -9,6 +9,7 @@ import { contentFor, pathOf, placesOf, requirementOf } from "./notation.ts";
 import { isEntry, isInList, isOrder, orderOn } from "./ordered-list.ts";
 import { hasExcuse, obstacleOf, pauseOf, stalenessOf } from "./obstacles.ts";
 import { CLI, overrides, owners, touched, ownInstances } from "./reference.ts";
+import { lostPrefixes } from "./routes.ts";
 import { type Place, type Table, deviceOf, differing, same, taking, unique, without } from "./tables.ts";
 
 export interface PlanDocuments {
@@ -103,6 +104,12 @@ export function* planFaults(
   }
 }
 
+/** Each typed line that matches no line gets a warning, and no other does. */
+export function* warningFaults(notices: readonly string[], { missed = [] }: Prediction): Iterable<string> {
+  const warned = unique(notices.flatMap((text) => /"([^"]+)": it matches no line/u.exec(text)?.[1] ?? []));
+  if (!same(warned, unique(missed))) yield `warnings for [${warned.join()}], expected [${missed.join()}]`;
+}
+
 export interface Attempt {
   readonly plan: Plan;
   readonly detail: PlanDetail;
@@ -191,15 +198,26 @@ export function* commandFaults(received: readonly string[][], attempt: Attempt |
   const outcome = attempt?.outcomes.find(({ name }) => name === CLI);
   const undo = outcome?.undo?.map((command) => command.trim()) ?? [];
   const wasRefused = outcome?.message?.includes("The table is full") === true;
-  const begun = wasRefused ? attempt!.plan.commands.slice(0, received[0]?.length) : [];
+  const hasFailedCheck = outcome?.message?.includes("health check failed") === true;
+  const sent = hasFailedCheck ? Infinity : wasRefused ? received[0]?.length : 0;
+  const begun = attempt?.plan.commands.slice(0, sent) ?? [];
   const listed = isApplied ? attempt.plan.commands : [...begun, ...undo];
   if (wasRefused && outcome.kind !== (undo.length > 0 ? "compensated" : "not-applied"))
     yield `writing law 6, ${CLI}: ${outcome.kind} after an undo of ${undo.length} commands`;
   if (wasRefused && outcome.differences.length !== 1) yield `writing law 6, ${CLI}: the colleague's line is not named`;
+  if (hasFailedCheck) yield* lossFaults(attempt!.plan, outcome);
   if (!same(received.flat(), listed))
     yield `invariant 3, ${CLI}: received ${JSON.stringify(received.flat())}, but the approved commands are ${JSON.stringify(listed)}`;
   if (attempt?.decided && attempt.healthy.includes(CLI) && !isApplied)
     yield `invariant 7, ${CLI}: not applied without a fault of its own`;
+}
+
+/** A failed state check names the lost prefixes and no others, and its change is undone. */
+function* lossFaults(plan: Plan, { kind, message = "" }: Attempt["outcomes"][number]): Iterable<string> {
+  const named = unique(message.match(/[\d.]+\/24/gu) ?? []);
+  const lost = lostPrefixes(plan);
+  if (lost.length === 0 || !same(named, lost)) yield `state check, ${CLI}: lost [${lost.join()}], but: ${message}`;
+  if (kind !== "compensated") yield `state check, ${CLI}: ${kind} after a failed check`;
 }
 
 export function* tableFaults(what: string, found: Table<unknown>, expected: Table<unknown>): Iterable<string> {

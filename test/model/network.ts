@@ -3,6 +3,7 @@ import { AppliedFiles } from "./applied-files.ts";
 import { Holds } from "./holds.ts";
 import { type Ask, type Plan, type Prediction, isOwnershipOnly } from "./plan.ts";
 import { FIRST_FILES, FIRST_PUT, edited, otherName } from "./files.ts";
+import { negate } from "./negations.ts";
 import { hasWholeLists, isOrder } from "./ordered-list.ts";
 import {
   CLI,
@@ -32,6 +33,13 @@ import { type Place, type Table, deviceOf, devicesOf, differing, same, taking, u
 export const UNTESTED = "the CLI device is untested";
 
 const EMPTY: Desired = { nodes: {}, services: {}, kept: {}, earlier: {}, documents: {} };
+
+function namedDevices(ask: Ask): readonly string[] {
+  if (ask.kind === "enforce") return ask.devices;
+  if (ask.kind === "negate") return [CLI];
+  if ("device" in ask) return [ask.device];
+  return "place" in ask ? [deviceOf(ask.place)] : [];
+}
 
 export class Network implements Inputs {
   variables: Table<string> = Object.fromEntries(DEVICES.map((device) => [device, "1"]));
@@ -95,14 +103,7 @@ export class Network implements Inputs {
     const { desired, running } = this;
     const change = this.#change(ask);
     const { next, claimed = [], repairs = [], adopted = [], renamed = desired } = change;
-    const named =
-      ask.kind === "enforce"
-        ? ask.devices
-        : "device" in ask
-          ? [ask.device]
-          : "place" in ask
-            ? [deviceOf(ask.place)]
-            : [];
+    const named = namedDevices(ask);
     const scope = unique([...named, ...devicesOf(touched(renamed, next))]);
     const lacking = (places: readonly Place[]): string[] =>
       unique(places).filter((place) => running[place] !== next.nodes[place] && !this.down.has(deviceOf(place)));
@@ -182,6 +183,8 @@ export class Network implements Inputs {
         return remove(desired, ask.service, ask.keep);
       case "edit":
         return edit(desired, ask.place, ask.value);
+      case "negate":
+        return negate(desired, ask.servers);
       case "rollback":
         return withRenames(desired, { next: this.#remaining(this.revisions.get(ask.revision)!) }, this);
       case "revert":

@@ -3,6 +3,7 @@ import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import { nodeChanges } from "./holds.ts";
 import { entryOn, isEntry, isInList, keyOf, keysOn, orderOn, withNode, withPosition } from "./ordered-list.ts";
 import { CLI } from "./reference.ts";
+import { networkOf } from "./routes.ts";
 import { type Place, type Table, deviceOf, nodeOf } from "./tables.ts";
 
 export const LEAFS = ["a", "b", "c", "n", "v"];
@@ -84,6 +85,14 @@ export function cliConfig(nodes: Table<string>): string {
   for (const [place, value] of Object.entries(nodes))
     if (place.startsWith(`${CLI} vlan=`)) lines.push(`ntp server 192.0.2.${value}`);
   return lines.join("\n");
+}
+
+/** The routes of `routes.ts`, as lines from which the simulator makes its routing table. */
+export function routeLines(nodes: Table<string>): string {
+  const ports = LEAFS.filter((leaf) => leaf !== VTP_LEAF && `${CLI} ${leaf}` in nodes);
+  return ports
+    .map((leaf) => `ip route ${networkOf(nodes[`${CLI} ${leaf}`]!)} 255.255.255.0 ${portOf(leaf)}`)
+    .join("\n");
 }
 
 export function nodesInLines(text: string): Table<string> {

@@ -2,6 +2,7 @@
 import { type Network, UNTESTED } from "./network.ts";
 import type { Plan } from "./plan.ts";
 import { CLI, owners, patched, touched } from "./reference.ts";
+import { lostPrefixes } from "./routes.ts";
 import { deviceOf, differing, same, unique } from "./tables.ts";
 
 /** Why the plan must not change desired state now. */
@@ -38,6 +39,7 @@ export function obstacleOf(network: Network, plan: Plan, device: string): string
     return `a newer decision stands on ${device}`;
   if (differing(plan.seen, network.running).some((place) => deviceOf(place) === device))
     return `${device} has changed since planning`;
+  if (device === CLI && lostPrefixes(plan).length > 0) return `${device} loses ${lostPrefixes(plan).join()}`;
   return pauseOf(network, plan, device);
 }
 
@@ -81,6 +83,7 @@ export function hasExcuse(network: Network, plan: Plan, device: string | undefin
     network.down.has(device) ||
     network.interrupted.includes(device) ||
     plan.unread.includes(device) ||
+    (device === CLI && lostPrefixes(plan).length > 0) ||
     [device, ...served].some((name) => network.paused.has(name))
   );
 }

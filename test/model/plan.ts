@@ -1,6 +1,7 @@
 /** Requests, predictions and plans in the reference model. */
+import type { Negated } from "./negations.ts";
 import type { Change, Desired, Put } from "./reference.ts";
-import type { Condition, Policy } from "./steps.ts";
+import type { Check, Condition, Policy } from "./steps.ts";
 import type { Place, Table } from "./tables.ts";
 
 export type Ask =
@@ -9,6 +10,7 @@ export type Ask =
   | { readonly kind: "decommission"; readonly device: string }
   | { readonly kind: "remove"; readonly service: string; readonly keep: boolean }
   | { readonly kind: "edit"; readonly place: Place; readonly value: string | undefined }
+  | { readonly kind: "negate"; readonly servers: Negated }
   | { readonly kind: "rollback"; readonly revision: number }
   | { readonly kind: "revert"; readonly plan: Plan }
   | { readonly kind: "accept"; readonly device: string }
@@ -29,6 +31,7 @@ export interface Plan {
   readonly digest: string;
   readonly ask: Ask;
   readonly policy: Policy;
+  readonly check?: Check | undefined;
   /** Desired state, the devices and the number of events when it was made. */
   readonly base: Desired;
   readonly seen: Table<string>;

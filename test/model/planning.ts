@@ -4,15 +4,17 @@ import type { PlanDetail } from "../../contract/api/plans/views.ts";
 import type { PlanHeader, PlanSection } from "../../plan/documents/plan-document.ts";
 import { askOf, pickedPlan } from "./asks.ts";
 import { unreadChanges } from "./holds.ts";
-import { planFaults, tableFaults } from "./laws.ts";
+import { planFaults, tableFaults, warningFaults } from "./laws.ts";
+import { namesServer } from "./negations.ts";
 import { UNTESTED } from "./network.ts";
 import type { Ask, Plan } from "./plan.ts";
 import { afterSections, changesOf, placesOf } from "./notation.ts";
 import type { Answer } from "./product.ts";
-import { agentChangeFor, requestFor } from "./requests.ts";
+import { CLI } from "./reference.ts";
+import { agentChangeFor, checksFor, requestFor } from "./requests.ts";
 import type { Proposal } from "./separate-commits.ts";
 import type { Planning, Policy, Request } from "./steps.ts";
-import { type Table, same, unique } from "./tables.ts";
+import { type Table, devicesOf, same, unique } from "./tables.ts";
 import { type Trial, expectNone } from "./trial.ts";
 
 const POLICIES: Table<Policy> = { accept: "all-or-nothing", decommission: "all-or-nothing", sync: "per-device" };
@@ -26,20 +28,26 @@ export async function request(trial: Trial, step: Request & Planning): Promise<P
   const ask = change && asked.kind === "put" ? { ...asked, repair: false } : asked;
   const agent = change ? "unnamed" : old?.agent;
   const policy = old?.policy ?? POLICIES[ask.kind] ?? step.policy;
+  const hasMode = !["enforce", "accept", "decommission", "sync"].includes(ask.kind);
+  const mayCheck = hasMode && agent === undefined && step.check !== undefined && writesCli(trial, ask);
+  const check = old === undefined && mayCheck ? step.check : old?.check;
   const [route, body] = requestFor(ask);
   const shown = JSON.stringify(ask, (key, value) =>
     key === "plan" || key === "completes" ? trial.nameOf(value) : key === "kind" ? undefined : value,
   );
   trial.note(
-    `${old ? `refresh ${trial.nameOf(old)}: ` : ""}${ask.kind} ${shown.replaceAll('"', "")} ${policy}${agent ? ", by an agent" : ""}`,
+    `${old ? `refresh ${trial.nameOf(old)}: ` : ""}${ask.kind} ${shown.replaceAll('"', "")} ${policy}${agent ? ", by an agent" : ""}${check ? `, check ${check}` : ""}`,
   );
   if (network.isUnspecified(ask)) {
     trial.note("  left out: the model does not know the resulting order");
     return undefined;
   }
-  const hasMode = !["enforce", "accept", "decommission", "sync"].includes(ask.kind);
   if (step.isPreviewed && hasMode && old === undefined) await preview(trial, ask, route, body);
-  const options = { ...(hasMode && { mode: "plan" }), ...(ask.kind !== "decommission" && { policy }) };
+  const options = {
+    ...(hasMode && { mode: "plan" }),
+    ...(ask.kind !== "decommission" && { policy }),
+    ...(check && { checks: checksFor(check) }),
+  };
   const answer = await (old !== undefined
     ? product.submit(`/plans/${old.id}/refresh`, {})
     : step.kind === "sync"
@@ -52,7 +60,13 @@ export async function request(trial: Trial, step: Request & Planning): Promise<P
       ["waiting", "held"].includes(each.state) && (each === old || (step.kind === "sync" && each.ask.kind === "sync")),
   );
   for (const each of withdrawn) each.state = (await product.api.get<PlanDetail>(`/plans/${each.id}`)).state;
-  return answer && judge(trial, { ask, policy, agent, refreshes: old }, answer);
+  return answer && judge(trial, { ask, policy, agent, check, refreshes: old }, answer);
+}
+
+/** A commit may leave some of its services to a held plan, so its writes are not known before it is planned. */
+function writesCli({ network }: Trial, ask: Ask): boolean {
+  if (ask.kind === "put" && ask.commit !== undefined) return false;
+  return devicesOf(network.predict(ask, "per-device").needed).includes(CLI);
 }
 
 /** An agent's request changes neither the result of a drift check nor another plan, and is never applied by itself. */
@@ -93,6 +107,15 @@ async function proposalOf({ product: { api } }: Trial, ask: Ask, view: Answer): 
   return proposal ? api.get<Proposal>(`/documents/${proposal}`) : {};
 }
 
+/** The warnings of the plan, or of the proposal if there is no plan. */
+async function noticesOf(
+  { product: { api } }: Trial,
+  view: Exclude<Answer, { kind: "failed" }>,
+): Promise<readonly string[]> {
+  const digest = view.kind === "planned" ? view.plan.digest : view.proposal;
+  return (await api.get<Pick<PlanHeader, "notices">>(`/documents/${digest}`)).notices ?? [];
+}
+
 /** Undefined if the plan of an earlier sync is for these changes. */
 async function sync(trial: Trial, value: string): Promise<Answer | undefined> {
   const { plan, planError } = await trial.product.sync(value);
@@ -109,7 +132,7 @@ async function sync(trial: Trial, value: string): Promise<Answer | undefined> {
 
 export async function judge(
   trial: Trial,
-  { ask: asked, policy, agent, refreshes }: Pick<Plan, "ask" | "policy" | "agent" | "refreshes">,
+  { ask: asked, policy, agent, check, refreshes }: Pick<Plan, "ask" | "policy" | "agent" | "check" | "refreshes">,
   view: Answer,
 ): Promise<Plan | undefined> {
   const { network } = trial;
@@ -123,9 +146,12 @@ export async function judge(
   if (view.kind === "failed") {
     trial.note(`  refused: ${view.error.message}`);
     expectNone((refusal ?? doubt) === undefined && [`refused without a reason: ${JSON.stringify(view.error)}`]);
+    const isShort = ask.kind === "negate" && ask.servers === "short";
+    expectNone(isShort && !namesServer(network.desired, view.error.message) && ["the refusal names no longer line"]);
     return undefined;
   }
   expectNone(refusal !== undefined && [`not refused although ${refusal}`]);
+  if (ask.kind === "negate") expectNone(warningFaults(await noticesOf(trial, view), predicted));
   if (view.kind === "compiled" || view.plan.state === "applied") {
     trial.note("  no changes");
     expectNone(
@@ -149,6 +175,7 @@ export async function judge(
     state: detail.state,
     ask,
     policy: detail.policy,
+    check,
     next,
     unread,
     base: network.desired,

@@ -85,6 +85,8 @@ export interface Change {
   readonly adopted?: readonly Place[];
   /** The services whose file does not replace a newer put or removal. */
   readonly newer?: readonly string[];
+  /** The typed lines that match no line, and so need a warning. */
+  readonly missed?: readonly string[];
   /** Desired state after the renames alone, for which no device is read. */
   readonly renamed?: Desired;
 }

@@ -1,8 +1,12 @@
 /** The API requests for what the model asks. */
 import { documentFor, instanceDocument } from "./documents.ts";
 import type { Ask } from "./plan.ts";
+import { negationLines } from "./negations.ts";
 import { entryPath, pathOf } from "./notation.ts";
 import { isEntry } from "./ordered-list.ts";
+import { CLI } from "./reference.ts";
+import { EXCEPTED } from "./routes.ts";
+import type { Check } from "./steps.ts";
 
 const commitId = (commit: number): string => String(commit).padStart(40, "0");
 
@@ -50,6 +54,10 @@ export function requestFor(ask: Ask): readonly [string, object] {
         },
       ];
     }
+    case "negate": {
+      const file = { name: "negations.cfg", text: negationLines(ask.servers).join("\n") };
+      return ["/edits", { devices: [CLI], edit: { kind: "load", file } }];
+    }
     case "rollback":
       return ["/rollbacks", { to: ask.revision }];
     case "revert":
@@ -59,6 +67,11 @@ export function requestFor(ask: Ask): readonly [string, object] {
     case "enforce":
       return ["/plans", { devices: ask.devices, direction: "enforce" }];
   }
+}
+
+export function checksFor(check: Check): object[] {
+  const except = check === "except" ? [EXCEPTED] : undefined;
+  return [{ check: "state", devices: [CLI], except, delay: "0s", settle: "0s", hold: "0s" }];
 }
 
 /** Undefined if an agent cannot ask for it. */

@@ -6,6 +6,7 @@ import { applyCarried, applyLate } from "./carrying.ts";
 import { compare, compareDesired, compareVersion } from "./compare.ts";
 import { applyAfterFreeze } from "./freezing.ts";
 import { applyOnLowDisk, refuseOnLowDisk } from "./low-disk.ts";
+import { serversIn } from "./negations.ts";
 import type { Plan } from "./plan.ts";
 import { LEAFS, valueAt } from "./notation.ts";
 import { isOrder, withNode } from "./ordered-list.ts";
@@ -13,6 +14,7 @@ import { request } from "./planning.ts";
 import type { Product } from "./product.ts";
 import { CLI, DEVICES } from "./reference.ts";
 import { mayRotate, rotate } from "./rotating.ts";
+import { search } from "./searching.ts";
 import type { Planning, Request, Step } from "./steps.ts";
 import { applySuspended } from "./suspending.ts";
 import { type Place, deviceOf, same } from "./tables.ts";
@@ -43,6 +45,7 @@ export class Sequence extends Trial {
     if (step.kind === "rollback") return revisions.size > 1;
     if ("pick" in step) return pickedPlan(this.network, step) !== undefined;
     if (step.kind === "edit") return !isOrder(step.place);
+    if (step.kind === "negate") return step.servers !== "short" || serversIn(desired).length > 0;
     if (step.kind === "rotate") return mayRotate(this.network);
     if (step.kind === "permission") return !this.network.down.has(CLI);
     if (step.kind === "remove" || step.kind === "refresh-service" || (step.kind === "put" && step.of === "document"))
@@ -71,6 +74,8 @@ export class Sequence extends Trial {
         return this.#switchPermission();
       case "rotate":
         return rotate(this, step.fault);
+      case "search":
+        return search(this, step.phrases);
       case "clock":
         this.note(`the clock is wrong by ${step.hours} h`);
         return this.product.setClock(step.hours);

@@ -1,4 +1,5 @@
 /** The steps of a sequence. */
+import type { Negated } from "./negations.ts";
 import type { Instance } from "./reference.ts";
 
 export type Policy = "all-or-nothing" | "per-device";
@@ -12,6 +13,9 @@ export type RotationFault = (typeof ROTATION_FAULTS)[number];
 
 export const SUSPENDED_BEFORE = ["write", "confirm", "undo"] as const;
 export type SuspendedBefore = (typeof SUSPENDED_BEFORE)[number];
+
+/** A state check of the CLI device. `except` lists one of its prefixes. */
+export type Check = "state" | "except";
 
 export interface Planning {
   readonly policy: Policy;
@@ -41,6 +45,8 @@ export interface Planning {
   readonly isPreviewed: boolean;
   /** An agent makes the request, if it is one that an agent can make. */
   readonly byAgent?: boolean;
+  /** Only for a person's change that writes to the CLI device. */
+  readonly check?: Check | undefined;
 }
 
 export type FileEdit =
@@ -64,6 +70,7 @@ export type Request =
   | { readonly kind: "refresh-service"; readonly service: string }
   | { readonly kind: "remove"; readonly service: string; readonly keep: boolean }
   | { readonly kind: "edit"; readonly place: string; readonly value: string | undefined }
+  | { readonly kind: "negate"; readonly servers: Negated }
   | { readonly kind: "rollback" | "revert" | "refresh-plan"; readonly pick: number }
   | { readonly kind: "enforce"; readonly device: string }
   | { readonly kind: "decommission" }
@@ -84,6 +91,7 @@ export type Step =
   /** A change is made on a device and imported. The store then loses the import, and that is accepted. */
   | { readonly kind: "lose"; readonly place: string; readonly value: string | undefined }
   | { readonly kind: "import" | "drift"; readonly device: string }
+  | { readonly kind: "search"; readonly phrases: readonly string[] }
   | { readonly kind: "variable"; readonly device: string; readonly value: string }
   /** The server restarts with other patterns for the CLI device, or with the first ones again. */
   | { readonly kind: "dialect" }

@@ -1,6 +1,7 @@
 /** How often each step is drawn. */
 import fc from "fast-check";
 import { CLI, DEVICES, type Instance, NATIVE } from "./reference.ts";
+import { PHRASES } from "./searching.ts";
 import { ROTATION_FAULTS, SUSPENDED_BEFORE, APPROVED, type FileEdit, type Planning, type Step } from "./steps.ts";
 
 const SERVICES = ["s1", "s2", "s3", "s4", "s5", NATIVE];
@@ -36,6 +37,8 @@ interface Theme {
     >
   >;
   readonly perDevice: number;
+  /** How many of ten requests ask for a state check. */
+  readonly checked?: number;
 }
 
 const leafEdit = record({ kind: constant("leaf" as const), leaf: constantFrom("a", "b", "c"), value: valueOrNone });
@@ -128,6 +131,17 @@ const openOverride = constantFrom("core a", "e2 c", "e2 rule.y").map((place): St
   { kind: "edit", place, value: "3", ...APPROVED, policy: "all-or-nothing", fate: "open" },
 ]);
 
+/** The CLI device gets an NTP server to negate. With a service's server, each of its prefixes also has only one port left. */
+const ntpServer = weighted<Step[]>(
+  [
+    3,
+    fieldEdit({ pooled: true, values: { a: "3", b: "1", c: "1" } }).map((edit) => [
+      { kind: "put", service: "s5", edit, of: "file", repair: false, ...APPROVED },
+    ]),
+  ],
+  [1, constant([{ kind: "accept", place: "cli vlan=101", value: "101", ...APPROVED }])],
+);
+
 const EVERYTHING: Theme = {
   weights: {
     put: 10,
@@ -154,6 +168,7 @@ const EVERYTHING: Theme = {
     cancel: 1,
     lift: 1,
     permission: 1,
+    search: 2,
   },
   services: SERVICES,
   places: PLACES,
@@ -292,6 +307,7 @@ export const THEMES = {
   },
   "command line": {
     ...EVERYTHING,
+    opening: ntpServer,
     weights: {
       put: 7,
       edit: 3,
@@ -307,9 +323,13 @@ export const THEMES = {
       dialect: 2,
       rotate: 1,
       down: 1,
+      negate: 4,
+      "refresh-plan": 1,
+      search: 2,
     },
     services: ["s5", "s5", "s5", "s1"],
     places: LINES,
+    checked: 8,
     fates: { ...EVERYTHING.fates, disturbed: 4 },
     edits: weighted([2, linesEdit], [3, anyEdit], [1, fieldEdit({ targets: [CLI, "core"] })]),
   },
@@ -377,7 +397,7 @@ export function openingOf({ opening = constant([]) }: Theme): fc.Arbitrary<Step[
   );
 }
 
-export function stepOf({ weights, services, places, edits, fates, perDevice }: Theme): fc.Arbitrary<Step> {
+export function stepOf({ weights, services, places, edits, fates, perDevice, checked }: Theme): fc.Arbitrary<Step> {
   const service = constantFrom(...services);
   const place = constantFrom(...places);
   const planning = {
@@ -396,6 +416,12 @@ export function stepOf({ weights, services, places, edits, fates, perDevice }: T
     ),
     isPreviewed: sometimes(1),
     byAgent: sometimes(3),
+    ...(checked !== undefined && {
+      check: weighted<Planning["check"]>(
+        [10 - checked, constant(undefined)],
+        [checked, constantFrom("state", "state", "except")],
+      ),
+    }),
   };
   const repair = weighted<boolean | string[]>(
     [5, constant(false)],
@@ -408,6 +434,7 @@ export function stepOf({ weights, services, places, edits, fates, perDevice }: T
     "refresh-service": { service, ...planning },
     remove: { service, keep: sometimes(2), ...planning },
     edit: { place, value: valueOrNone, ...planning },
+    negate: { servers: constantFrom("short", ["101"], ["102"], ["102", "101"]), ...planning },
     rollback: { pick, ...planning },
     revert: { pick, ...planning },
     "refresh-plan": { pick, ...planning },
@@ -428,6 +455,7 @@ export function stepOf({ weights, services, places, edits, fates, perDevice }: T
     lose: { place, value: valueOrNone },
     import: { device },
     drift: { device },
+    search: { phrases: fc.subarray(PHRASES, { minLength: 3, maxLength: 5 }) },
     decommission: planning,
     sync: { value, ...planning },
     variable: { device: constantFrom("core", "e1"), value },
