@@ -3,11 +3,16 @@ import type { DecisionAnswer } from "../../contract/api/plans/views.ts";
 import type { UnrecordedPlan } from "../../contract/api/system/views.ts";
 import { type DecisionArgs, Message } from "../../contract/messages.ts";
 import { PlanState } from "../../contract/plan-state.ts";
-import { workflowId } from "../../contract/workflows.ts";
+import { type ChangeServiceResult, workflowId } from "../../contract/workflows.ts";
 import type { RunOrigin } from "../../runtime/temporal/temporal-port.ts";
 import { inGroups } from "../in-groups.ts";
+import { askUntil } from "../long-poll.ts";
 import { newRunId, planOfSubmission, submissionOfPlan } from "../new-id.ts";
 import type { RequestContext } from "../request-context.ts";
+import { RequestError, conflict } from "../request-error.ts";
+
+/** A cancel reaches a wait for locks with its next heartbeat, within five seconds. */
+const CANCEL_WAIT_SECONDS = 15;
 
 type Sources = Pick<RequestContext, "store" | "temporal">;
 
@@ -47,11 +52,11 @@ export async function plannerOf({ store, temporal }: Sources, plan: string): Pro
 }
 
 /**
- * Undefined if there is no such submission. A compilation ends at once. A plan that is reading its devices ends as
+ * Undefined if there is no such submission, or its plan is recorded by now. A plan that is reading its devices ends as
  * cancelled when it has read them: terminating its workflow could leave a recorded plan without one.
  */
 export async function cancelUnrecorded(
-  context: Sources,
+  context: RequestContext,
   plan: string,
   args: DecisionArgs,
 ): Promise<DecisionAnswer | undefined> {
@@ -59,8 +64,38 @@ export async function cancelUnrecorded(
   const planner = await plannerOf(context, plan);
   if (planner === undefined) return undefined;
   const id = workflowId.planAndApply(plan);
-  const { kind } = await temporal.update({ id, name: Message.cancel, updateId: newRunId("cancel"), args });
+  const update = await temporal.update({ id, name: Message.cancel, updateId: newRunId("cancel"), args });
+  const reply = update.kind === "answered" ? update.answer : update;
+  if (reply.kind === "refused" || reply.kind === "rejected") throw conflict(reply.code, reply.message);
+  if (reply.kind === "accepted") return { plan, state: reply.state };
   // If the plan's workflow starts meanwhile, its parent passes this on.
-  if (kind !== "answered") await temporal.cancel(planner.workflow);
-  return { plan, state: PlanState.planning };
+  await temporal.cancel(planner.workflow);
+  if (planner.workflow === workflowId.changeService(planner.submission)) await awaitCancel(context, plan, planner);
+  const recorded = await context.store.plan(plan);
+  if (recorded === undefined) return { plan, state: PlanState.planning };
+  return recorded.state === PlanState.cancelled ? { plan, state: recorded.state } : undefined;
+}
+
+/** A `--record` that has its locks commits in spite of a cancel, so only its end shows whether the cancel came in time. */
+async function awaitCancel(
+  { store, temporal, closing }: RequestContext,
+  plan: string,
+  { workflow }: Planner,
+): Promise<void> {
+  const hasPlan = async (): Promise<boolean> =>
+    (await store.plan(plan)) !== undefined || (await temporal.origin(workflowId.planAndApply(plan))) !== undefined;
+  const run = await askUntil(async () => ((await hasPlan()) ? undefined : temporal.state(workflow)), {
+    done: (state) => state?.kind !== "running",
+    waitSeconds: CANCEL_WAIT_SECONDS,
+    signal: closing,
+  });
+  if (run?.kind === "running")
+    throw new RequestError(503, {
+      code: "unanswered",
+      message: `the cancel of ${plan} was sent, but the request has not ended; with --record it may still be recorded`,
+      remedy: "wait until tenure status no longer lists it, then check tenure history",
+    });
+  const revision = run?.kind === "completed" ? (run.result as ChangeServiceResult).revision : undefined;
+  if (revision !== undefined)
+    throw conflict("wrong-state", `too late to cancel ${plan}: it was recorded as revision ${String(revision)}`);
 }

@@ -1,9 +1,13 @@
 /** A request whose computation throws, or takes long. The faults are put into the server's own classes. */
+import { WorkflowClient } from "@temporalio/client";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { GraphReadError } from "../../graph/database/read-error.ts";
 import { DocumentError, SchemaCache } from "../../graph/documents/typed-documents.ts";
 import { StoreError } from "../../graph/store-error.ts";
+import { GraphStore } from "../../graph/store.ts";
 import { GoalCache } from "../../server/devices/goal-cache.ts";
+import { newSubmission } from "../../server/new-id.ts";
+import { cancelUnrecorded } from "../../server/plans/unrecorded-plans.ts";
 import type { Simulator } from "../../simulator/simulator.ts";
 import { commandLine } from "../support/cli/lab.ts";
 import { eventually } from "../support/eventually.ts";
@@ -82,6 +86,33 @@ test("a put that is still compiling is in the status, and a cancel ends it", asy
   expect(failureOf(await site.submitted(started)).message).toBe(`plan ${plan} was cancelled; nothing was changed`);
   expect((await site.status()).planning).toBeUndefined();
   expect((await cli.tenure(`plan cancel ${plan}`)).text).toContain("there is no plan");
+});
+
+test("a cancel that a plan's workflow refuses is refused", async () => {
+  const temporal = {
+    origin: async () => ({ since: "2030-01-01T00:00:00Z" }),
+    update: async () => ({ kind: "answered", answer: { kind: "refused", code: "wrong-state", message: "has ended" } }),
+  };
+  const context = { temporal, store: { plan: async () => undefined } };
+  await expect(cancelUnrecorded(context, newSubmission().plan, { actor: "a" })).rejects.toThrow("has ended");
+});
+
+test("a cancel of a record that is being committed names its revision", async () => {
+  const { commitRevision } = GraphStore.prototype;
+  let release: (() => void) | undefined;
+  vi.spyOn(GraphStore.prototype, "commitRevision").mockImplementation(async function (...args) {
+    await new Promise<void>((resolve) => (release = resolve));
+    return commitRevision.apply(this, args);
+  });
+  const definition = mtuService({ name: "recorded", definition: "recorded", mtu: 9000, targets: ["r2"] });
+  await site.imported(["r2"]);
+  const { plan } = await site.startPut(definition, { mode: "record" });
+  await eventually("the commit", () => release);
+  const cancels = vi.spyOn(WorkflowClient.prototype, "_cancelWorkflowHandler");
+  const cancel = cli.tenure(`plan cancel ${plan}`);
+  await eventually("the cancel", () => cancels.mock.settledResults.find(({ type }) => type === "fulfilled"));
+  release();
+  expect(await cancel).toMatchObject({ code: 1, text: expect.stringContaining("it was recorded as revision") });
 });
 
 test("a put that is cancelled while it reads its devices ends as a cancelled plan", async () => {
