@@ -23,6 +23,8 @@ export interface ProposalRequest {
   readonly unread?: PlannedDevices["unreachable"];
   /** As in the options of a step's preview. */
   readonly base?: string | undefined;
+  /** Set for `--record` without `--allow-unmatched-lines`. */
+  readonly refusesUnpredicted?: boolean | undefined;
 }
 
 export interface CompiledProposal {

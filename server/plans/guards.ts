@@ -27,6 +27,7 @@ import type { OpenedPlan, PendingChange, PendingWrites, PlannedChange, PreparedD
 import type { WriteKind } from "../../contract/transaction-record.ts";
 import type { OpenDevice } from "../../graph/transactions/transaction-journal.ts";
 import { refuseOperations } from "../changes/ownership-only.ts";
+import { refuseUnpredictedPut } from "../changes/unpredicted-put.ts";
 import { failedImport } from "../devices/import/failed-import.ts";
 import { lifecycleStaleness, refuseWhileApplied, removedReasons } from "../devices/lifecycle/decommission-proposal.ts";
 import { rekeyStaleness } from "../secrets/last-rotation.ts";
@@ -131,7 +132,7 @@ const GUARDS: Readonly<Record<string, Guard>> = {
     refusePlanned: (context, { request }) => (request.options.late ? undefined : refuseUnusedChecks(context, request)),
   },
   deviceTests: { refusePlanned: refuseUnsafeTest },
-  unmatchedLines: { refusePlanned: (_, planned) => refuseUnmatchedLines(planned) },
+  unmatchedLines: { refuse: refuseUnpredictedPut, refusePlanned: (_, planned) => refuseUnmatchedLines(planned) },
   cliWrites: { blockedBy: cliBlockers, refusesPlan: true, stopsWrite: untestedWrite },
   cliCommands: { staleBecause: commandStaleness },
   ownershipOnly: {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { SshServer, generateHostKey } from "../../simulator/protocols/netconf/ssh-server.ts";
 import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
-import { commandLine } from "../support/cli/lab.ts";
+import { commandLine, linesService } from "../support/cli/lab.ts";
 import { mockTerminal } from "../support/cli/mock-terminal.ts";
 import { LOGIN, startSite } from "../support/pipeline-site.ts";
 
@@ -127,6 +127,17 @@ test("a recorded load merges no line into a read-only device that may replace an
   state.vlan = 20;
   expect(await cli.ok("drift recorded")).toContain("in sync");
   expect((await load(" --allow-unmatched-lines", "vlan 30")).text).toContain("recorded as revision");
+});
+
+test("a recorded service adds no line to a read-only device that may replace another", async () => {
+  await addedVrp("served");
+  const put = (vlan, options = "") => {
+    const rules = [{ lines: `interface GE0/0/1\n port default vlan ${vlan}` }];
+    return cli.tenure(`service put @ --record${options}`, linesService(`vlan${vlan}`, "served", rules));
+  };
+  expect(await put(20)).toMatchObject({ code: 1, text: expect.stringMatching(/cannot predict.*vlan 20/u) });
+  expect((await put(10)).text).toContain("recorded as revision");
+  expect((await put(20, " --allow-unmatched-lines")).text).toContain("recorded as revision");
 });
 
 test("an IOS account that may not set up its terminal is read through the pager", async () => {
