@@ -128,7 +128,7 @@ export interface DeviceWriter {
   readonly locks?: DatastoreLocks;
   readonly sessions?: DeviceSessions;
   readonly candidate?: Candidate;
-  /** Preflight without a candidate: throws if `commit` could not express the change. Changes nothing. */
+  /** Throws if the protocol cannot express the change. Changes nothing. Only a CLI writer may ask the device. */
   readonly check?: (change: Change) => void | Promise<void>;
   /**
    * Changes the running configuration: commits the candidate if there is one, otherwise sends `change`, in several

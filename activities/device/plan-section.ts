@@ -47,6 +47,7 @@ import { refuseGuardedChanges } from "./change-guards.ts";
 import { refuseUnsendableSecrets, unsendableSecrets } from "./clear-text-trial.ts";
 import { refuseAddressLoss } from "./address-loss.ts";
 import { plannedRisk } from "./session-risk.ts";
+import { refuseInexpressible } from "./request-trial.ts";
 import { restorePlan } from "./restore-plan.ts";
 import type { SectionRequest } from "./section-request.ts";
 import { withOverrides } from "./device-session.ts";
@@ -162,6 +163,7 @@ async function withSessionRisk(request: SectionRequest, plan: DevicePlan): Promi
   if (request.purpose !== "plan" || plan.operations.length === 0) return { ...plan, risk: NO_RISK };
   const commands = await deviceCommands(request, plan);
   await refuseUnsendableSecrets(request, plan);
+  await refuseInexpressible(request, plan);
   const sequence = request.write?.sequence === undefined ? undefined : commands?.planned;
   const risk = withCutNamed(await plannedRisk(request, plan.expected, sequence?.gaps), sequence?.cuts ?? []);
   const effects = risk.message === undefined ? [] : [{ kind: "session", message: risk.message, operations: [] }];

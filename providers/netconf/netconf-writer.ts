@@ -35,6 +35,7 @@ export function netconfWriter(session: NetconfSession, profile: DeviceProfile): 
   const target: Target = { session, profile };
   const readStartup: DeviceWriter["readStartup"] = (schema) => readDatastore(session, profile, "startup", schema);
   const common = {
+    check: (change: Change): void => void render(target, change),
     locks: locksOf(target),
     sessions: deviceSessions(session),
     saving: savingOf(target),
@@ -57,9 +58,6 @@ export function netconfWriter(session: NetconfSession, profile: DeviceProfile): 
   if (!capabilities.writableRunning) return undefined;
   return {
     ...common,
-    check: (change) => {
-      render(target, change);
-    },
     commit: (change) => editRunning(target, change),
     canStopHalfway: (change) =>
       !capabilities.rollbackOnError ||

@@ -1,8 +1,12 @@
 /** Bad input: a clear error that names the place, nothing written, nothing lost. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import ssh2 from "ssh2";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { formatPlace } from "../../model/diagnostic.ts";
 import { generateHostKey } from "../../simulator/protocols/netconf/ssh-server.ts";
+import { commandLine } from "../support/cli/lab.ts";
 import { runInProcess } from "../support/run-cli.ts";
 import { type Site, failureOf, mtuService, startSite, writesTo } from "../support/pipeline-site.ts";
 import { freePort } from "../support/fixed-ports.ts";
@@ -16,6 +20,21 @@ afterAll(() => site.stop());
 const addressOf = ({ port }: { readonly port: number }) => `127.0.0.1:${String(port)}`;
 const names = async () =>
   (await site.api.get<readonly { readonly name: string }[]>("/devices")).map(({ name }) => name);
+
+test("a change that its protocol cannot express is refused at planning", async () => {
+  const device = await site.start("starred", { gnmi: {} });
+  const ca = join(site.folder, "starred.pem");
+  writeFileSync(ca, device.tls.ca);
+  const cli = commandLine(site);
+  const yang = fileURLToPath(new URL("../../examples/yang", import.meta.url));
+  const address = `--provider=gnmi --address=127.0.0.1:${device.ports.gnmi}`;
+  await cli.ok(`device add starred ${address} --credentials=${site.credentials} --tls-ca=${ca} --yang=${yang}`);
+  await site.importOf("starred");
+  expect(await cli.tenure("set starred /interfaces/interface[name=*]/type ethernet")).toMatchObject({
+    code: 1,
+    text: expect.stringMatching(/cannot send this change .* over gNMI.*Nothing was sent/su),
+  });
+});
 
 /** Refuses every login, and counts the passwords that were tried. */
 async function lockedOut(): Promise<{ readonly port: number; readonly passwords: () => number }> {
