@@ -2,12 +2,13 @@
 import type { Dialect } from "../../../codec/cli/dialect.ts";
 import { treeOf } from "../../../codec/cli/predict/state.ts";
 import { treeOfLines } from "../../../codec/cli/read-lines.ts";
-import { located } from "../../../codec/cli/split-lines.ts";
+import { type Line, located } from "../../../codec/cli/split-lines.ts";
 import { type LineProblem, problemDiagnostic } from "../../../codec/cli/typed/line-problems.ts";
 import { missNotes } from "../../../codec/cli/typed/miss-reports.ts";
-import { negatesOwnLines } from "../../../codec/cli/typed/printed-text.ts";
+import { addedUnknownLines, negatesOwnLines } from "../../../codec/cli/typed/printed-text.ts";
 import { type TextRun, onlyFixedLines, runText, writtenPaths } from "../../../codec/cli/typed/run-text.ts";
 import { SESSION_NOTE, textNotes } from "../../../codec/cli/typed/text-notes.ts";
+import type { TypedLine } from "../../../codec/cli/typed/type-lines.ts";
 import { type TypedText, runnable, typedText } from "../../../codec/cli/typed/typed-text.ts";
 import { type Diagnostic, type Result, failure, ok } from "../../../model/diagnostic.ts";
 import type { Schema } from "../../../model/schema.ts";
@@ -48,9 +49,10 @@ export function readTypedFile(
   const mayBeTrusted = text.looksPrinted && !isSent && !(isChecked && dialect.isComplete);
   const isReadOnly = reading.profile?.shell?.write === undefined;
   if (isReadOnly || (role === "observed" && text.isIndented)) return literal();
-  if (mayBeTrusted && !(reading.replaced && negatesOwnLines(dialect, text, reading.replaced))) return literal();
+  const suspects = mayBeTrusted ? suspectLines(dialect, text, reading.replaced) : undefined;
+  if (suspects?.size === 0) return literal();
   const checked = located(file.name, () => runnable(text));
-  if (checked.kind === "error") return checked;
+  if (checked.kind === "error") return suspects === undefined ? checked : literal();
   const steps = runText(dialect, text, {
     start: onlyFixedLines(dialect, replaced),
     replaced,
@@ -59,6 +61,8 @@ export function readTypedFile(
   });
   const run = withoutPauses(steps);
   if (run.isLiteral && role === "observed") return literal();
+  if (suspects !== undefined && !run.typed.some((each) => suspects.has(each.line) && isKnownCommand(each)))
+    return literal();
   const unknownLines = dialect.isComplete ? "mistyped" : "none";
   const problems = withoutPauses(
     textProblems(dialect, run, { present: reading.replaced, isPlanned: false, unknownLines }),
@@ -71,6 +75,16 @@ export function readTypedFile(
   const tree: Result<TypedTree> =
     run.isLiteral && isVerbatim === true ? literal() : ok({ ...treeOf(run.state), written: writtenPaths(run) });
   return tree.kind === "ok" ? ok(tree.value, warnings) : tree;
+}
+
+/** The lines that somebody may have typed into a printed text. Undefined if it has been edited for certain. */
+function suspectLines(dialect: Dialect, text: TypedText, device: DataTree | undefined): ReadonlySet<Line> | undefined {
+  if (device === undefined) return new Set();
+  return negatesOwnLines(dialect, text, device) ? undefined : addedUnknownLines(dialect, text, device);
+}
+
+function isKnownCommand({ prediction }: TypedLine): boolean {
+  return prediction.kind !== "refused" && prediction.kind !== "unknown";
 }
 
 function notesOf(text: TypedText, run: TextRun): readonly LineProblem[] {

@@ -11,6 +11,7 @@ import { type NodeCommand, forceNodes, hasLine, predictNode } from "../predict/n
 import { type CliState, blockOf, chainOf, lastOf, lineAt, stateOf, topOf } from "../predict/state.ts";
 import { type Chain, findHolder } from "../predict/store.ts";
 import { literalChains } from "../read-lines.ts";
+import type { Line } from "../split-lines.ts";
 import { wordsOf } from "../words.ts";
 import { linesStartingWith } from "./similar-lines.ts";
 import type { Typing } from "./type-lines.ts";
@@ -18,21 +19,37 @@ import { type TypedText, everyLine } from "./typed-text.ts";
 
 /** Whether somebody has added a negation to a printed text: `device` lacks that line, and it negates the start of another. */
 export function negatesOwnLines(dialect: Dialect, { lines }: TypedText, device: DataTree): boolean {
-  const negations = everyLine(lines).filter(({ text }) => text.startsWith(`${dialect.negation} `));
+  const negations = everyLine(lines).filter((line) => isNegation(dialect, line));
   if (negations.length === 0) return false;
   const chains = literalChains(device.schema, dialect, lines);
   const present = stateOf(device);
-  const isAdded = (chain: Chain): boolean => lastOf(chain).pattern.name === UNMATCHED && !hasLine(present, chain);
   const settings = Array.from(chains.values(), (chain) => ({ action: "set", chain }) as const);
   let whole: CliState | undefined;
   return negations.some((line) => {
     const chain = chains.get(line);
-    if (chain === undefined || !isAdded(chain)) return false;
+    if (chain === undefined || !isAddedUnknown(present, chain)) return false;
     whole ??= forceNodes(stateOf({ ...device, roots: NO_CHILDREN }), settings).state;
     const block = findHolder(topOf(whole), blockOf(chain));
     const words = wordsOf(line.text).map(({ text }) => text);
     return block !== undefined && linesStartingWith(block, words.slice(1)).length > 0;
   });
+}
+
+/** The lines of a printed text that have no pattern as they stand, and that `device` lacks. Without the negations. */
+export function addedUnknownLines(dialect: Dialect, { lines }: TypedText, device: DataTree): ReadonlySet<Line> {
+  const present = stateOf(device);
+  const added = [...literalChains(device.schema, dialect, lines)].filter(
+    ([line, chain]) => !isNegation(dialect, line) && isAddedUnknown(present, chain),
+  );
+  return new Set(added.map(([line]) => line));
+}
+
+function isNegation({ negation }: Dialect, { text }: Line): boolean {
+  return text.startsWith(`${negation} `);
+}
+
+function isAddedUnknown(present: CliState, chain: Chain): boolean {
+  return lastOf(chain).pattern.name === UNMATCHED && !hasLine(present, chain);
 }
 
 /** Removes each derived line that the text lacks, and restores each erased one, where one command can do so. */

@@ -106,3 +106,18 @@ test.for(["huawei-vrp-cli", "hpe-comware-cli"])(
     expect((await offline(`convert --profile ${profile} --to cli`, `${text}${end}\n`)).out).toBe(`${text}${end}\n`);
   },
 );
+
+test.for([
+  ["int gi1\n desc uplink\n", " description uplink\n"],
+  ["interface range GigabitEthernet1-2\n shutdown\n", "interface GigabitEthernet2\n shutdown\n"],
+  ["sw(config)#hostname b\n", "hostname b\n"],
+])("compare runs %j in a printed text, as load does", async ([typed, meant]) => {
+  const compare = (text) => offline("compare --profile cisco-ios-cli", text, `hostname a\n${PORT}`);
+  const expected = await compare(`hostname a\n${PORT}${meant}`);
+  expect(await compare(`!\nhostname a\n${PORT}${typed}end`)).toMatchObject({ code: 3, out: expected.out });
+});
+
+test("compare keeps the unknown lines of a printed text", async () => {
+  const { out } = await offline("compare --profile cisco-ios-cli", `!\n${PORT}vault mode\nno vault key\nend`, PORT);
+  expect(out).toMatch(/vault mode[^]*no vault key|no vault key[^]*vault mode/u);
+});
