@@ -4,6 +4,7 @@
  *
  *   The read shows               Sent                            Contradicted?
  *   auth sha ? priv aes 128 ?    auth md5 P priv des Q           yes: other algorithms
+ *   auth sha ?                   auth sha-2 256 P                yes: SHA-1 is not SHA-2
  *   auth sha ?                   auth sha P access 7             yes: it lacks a clause
  *   auth sha ?                   encrypted auth sha P            no: only the password may differ
  *   auth sha ? access 7          auth sha P                      no: a device may keep what a command omits
@@ -89,7 +90,24 @@ function clauseOf(
 function differs(clause: readonly string[], sent: readonly string[]): boolean {
   const password = clause.indexOf(NOT_SHOWN);
   if (password < 0) return clause.some((name, at) => name !== (sent[at] ?? name));
-  return clause.slice(0, password).some((word, at) => !familyOf(word).startsWith(familyOf(sent[at] ?? "")));
+  const algorithm = clause.slice(0, password);
+  if (isOtherSha(algorithm.join(" "), sent.join(" "))) return true;
+  return algorithm.some((word, at) => !familyOf(word).startsWith(familyOf(sent[at] ?? "")));
+}
+
+/** A bare `sha` is SHA-1. `sha-2` without its size may be any SHA-2. */
+function isOtherSha(shown: string, sent: string): boolean {
+  const shownSizes = shaSizesOf(shown);
+  const sentSizes = shaSizesOf(sent);
+  return shownSizes.length > 0 && sentSizes.length > 0 && !shownSizes.some((size) => sentSizes.includes(size));
+}
+
+/** The digest sizes that the first words may stand for. None for another algorithm or an unknown spelling. */
+function shaSizesOf(words: string): readonly string[] {
+  if (/^sha(?:-?1)?(?: |$)/u.test(words)) return ["160"];
+  const size = /^sha(?:-?2[- ]|-)?(224|256|384|512)(?: |$)/u.exec(words)?.[1];
+  if (size !== undefined) return [size];
+  return /^sha-?2(?: |$)/u.test(words) ? ["224", "256", "384", "512"] : [];
 }
 
 /** `sha-2` and `sha256` may be two spellings of one algorithm. */

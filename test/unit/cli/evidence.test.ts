@@ -187,6 +187,12 @@ test.for([
   ["auth sha ? access 7", "auth sha one access 70", true],
   ["auth sha ? priv aes 128 ? access 7", "encrypted auth SHA one priv aes 128 two access 7", false],
   ["auth sha256 ?", "auth sha-2 256 one", false],
+  ["auth sha-2 ?", "auth sha-2 512 one", false],
+  ["auth sha-2-384 ?", "auth sha384 one", false],
+  ["auth sha-1 ?", "auth sha one", false],
+  ["auth sha ?", "auth sha-2 256 one", true],
+  ["auth sha-2 ?", "auth sha one", true],
+  ["auth sha-256 ?", "auth sha512 one", true],
   ["auth sha ? access 7", "auth sha one", false],
   ["auth sha ?", "auth sha priv", false],
 ])("does an SNMPv3 user with %j contradict the command %j", ([found, typed, expected]) => {
