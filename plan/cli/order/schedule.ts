@@ -8,7 +8,7 @@
  * 3. The action is now safe.
  *
  * An edit that would interrupt a kept path follows the edits that give the path another way. A path is abandoned only when
- * nothing else is left to do.
+ * nothing else is left to do. A search then looks for an order that keeps it after all.
  */
 import { type CliState, lineAt, stateOf, treeOf } from "../../../codec/cli/predict/state.ts";
 import { getOrCreate } from "../../../model/grouped.ts";
@@ -26,10 +26,11 @@ import { inPreferredOrder } from "./preferred-order.ts";
 import { REMEDIES, type Remedy } from "./remedies.ts";
 import { rewriteForgottenLines } from "./rewrite-lines.ts";
 import { type Obstacle, Script, type Task } from "./script.ts";
+import { searchOrder } from "./search-order.ts";
 import { unreleasedSubnets } from "./subnet-rules.ts";
 import { whyUnreachable } from "./unreachable.ts";
 import { type Progress, waitsAmong } from "./wait-rules.ts";
-import type { Waits } from "./waits.ts";
+import { Waits } from "./waits.ts";
 
 export interface Scheduled {
   readonly script: Script;
@@ -44,6 +45,7 @@ const MAX_WRITES = 6;
 const MAX_REMEDIES = 2;
 /** One remedy often frees other edits, but costs a round. When those rounds have tried this many edits, all get it at once. */
 const MAX_RETRIED_EDITS = 400;
+const SEARCH_LIMIT = "another order may avoid this, but the change is too large to try them all";
 
 interface Round {
   readonly waits: Waits;
@@ -54,11 +56,24 @@ interface Round {
 export function schedule(given: Task): Scheduled {
   const task = { ...given, after: withIdleOrdersAsShown(given.after, given.before) };
   try {
-    return new Scheduler(task, true).run();
+    return keepingPaths(task, true);
   } catch (error) {
     if (!(error instanceof TooComplexError)) throw error;
-    return new Scheduler(task, false).run();
+    return keepingPaths(task, false);
   }
+}
+
+function keepingPaths(task: Task, isExact: boolean): Scheduled {
+  const greedy = new Scheduler(task, isExact).run();
+  const { cuts, gaps } = greedy.script;
+  if (cuts.length === 0 || greedy.stuck.size > 0) return greedy;
+  const result = searchOrder(new Script(task, isExact));
+  if (result.kind === "limit")
+    for (const [at, cut] of cuts.entries()) cuts[at] = { ...cut, message: `${cut.message} (${SEARCH_LIMIT})` };
+  if (result.kind !== "found") return greedy;
+  const searched = new Scheduler(task, isExact).run(result.first);
+  const { script, stuck } = searched;
+  return stuck.size === 0 && script.cuts.length === 0 && script.gaps.length <= gaps.length ? searched : greedy;
 }
 
 class Scheduler implements Progress {
@@ -74,9 +89,11 @@ class Scheduler implements Progress {
     this.goal = stateOf(task.after);
   }
 
-  run(): Scheduled {
+  /** The `first` edits are made in their order, and wait for nothing. */
+  run(first: readonly LineEdit[] = []): Scheduled {
     const { script } = this;
     const { dialect, after } = script.task;
+    for (const edit of first) this.#makeAll([edit], new Waits());
     for (;;) {
       const sides = { above: [], pattern: dialect.root, before: treeOf(script.state).roots, after: after.roots };
       const edits = inPreferredOrder(script, lineEdits(sides));

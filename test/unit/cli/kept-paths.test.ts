@@ -103,6 +103,16 @@ describe("on IOS", () => {
     ]);
   });
 
+  const lockedPort = port(1, "switchport access vlan 99", "switchport trunk allowed vlan 10", "switchport mode access");
+  const openTrunk = port(1, "switchport access vlan 99", "switchport mode trunk");
+
+  test("an access port loses its unused list of VLANs before it becomes a trunk", () => {
+    expectOrder(ios, SVI + lockedPort, SVI + openTrunk, [
+      "interface GigabitEthernet0/1 > no switchport trunk allowed vlan",
+      "interface GigabitEthernet0/1 > switchport mode trunk",
+    ]);
+  });
+
   test("a bundle gains its new member before it loses the old one", () => {
     const bundle = "interface Port-channel1\n ip address 192.0.2.10 255.255.255.0\n";
     const member = "channel-group 1 mode active";
@@ -184,6 +194,12 @@ describe("if no order keeps a path", () => {
     const risk = riskFor("203.0.113.1");
     expect(sessionGapProblem(cuts, risk)).toBeUndefined();
     expect(withCutNamed(risk, cuts).message).toContain('before the change is complete: "no interface Vlan99"');
+  });
+
+  test("the plan says so if the change is too large to try every order", () => {
+    const routes = Array.from({ length: 60 }, (_, at) => `ip route 10.9.${at}.0 255.255.255.0 10.0.0.2\n`).join("");
+    expect(cuts[0].message).not.toContain("too large");
+    expect(valueOf(ios.plan(before, after + routes)).cuts[0].message).toContain("too large to try them all");
   });
 
   test("the other paths are still kept", () => {

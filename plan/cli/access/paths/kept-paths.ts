@@ -2,8 +2,8 @@
 import type { Dialect } from "../../../../codec/cli/dialect.ts";
 import { stateOf } from "../../../../codec/cli/predict/state.ts";
 import { type DataTree, NO_CHILDREN } from "../../../../model/tree.ts";
-import type { Role, Roles } from "../../../device/profile/cli-roles.ts";
-import { lineEdits } from "../../line-edits.ts";
+import type { Role } from "../../../device/profile/cli-roles.ts";
+import { type LineEdit, lineEdits } from "../../line-edits.ts";
 import { linesFrom } from "../../placed-lines.ts";
 import { NetworkChange } from "../../roles/network-change.ts";
 import { SWITCHING_ROLES } from "../../roles/network.ts";
@@ -28,7 +28,7 @@ const PATH_ROLES: readonly Role[] = [
 
 export function keptPaths(dialect: Dialect, before: DataTree, after: DataTree): readonly KeptPath[] {
   const { roles } = dialect;
-  if (roles === undefined || !changesPaths(dialect, roles, before, after)) return [];
+  if (roles === undefined || !changesPaths(dialect, before, after)) return [];
   const change = new NetworkChange(roles, before, after);
   const links = new Links(change);
   const ends = { before: stateOf(before), after: stateOf(after) };
@@ -37,9 +37,17 @@ export function keptPaths(dialect: Dialect, before: DataTree, after: DataTree): 
 }
 
 /** Most changes do not, and then the whole configurations need not be read. */
-function changesPaths({ root }: Dialect, roles: Roles, before: DataTree, after: DataTree): boolean {
-  const index = new RoleIndex(roles, { ...before, roots: NO_CHILDREN });
-  const edits = lineEdits({ above: [], pattern: root, before: before.roots, after: after.roots });
-  const lines = edits.flatMap((edit) => (edit.action === "remove" ? linesFrom(edit) : edit));
-  return lines.some((line) => index.has(line, ...PATH_ROLES));
+function changesPaths(dialect: Dialect, before: DataTree, after: DataTree): boolean {
+  const edits = lineEdits({ above: [], pattern: dialect.root, before: before.roots, after: after.roots });
+  return edits.some(roleTest(dialect, before, PATH_ROLES));
+}
+
+/** Tells the edits that can make a path work or fail. */
+export function pathEditTest(dialect: Dialect, tree: DataTree): (edit: LineEdit) => boolean {
+  return roleTest(dialect, tree, [...PATH_ROLES, "aclEntry", "adjacency"]);
+}
+
+function roleTest({ roles = {} }: Dialect, tree: DataTree, wanted: readonly Role[]): (edit: LineEdit) => boolean {
+  const index = new RoleIndex(roles, { ...tree, roots: NO_CHILDREN });
+  return (edit) => (edit.action === "remove" ? linesFrom(edit) : [edit]).some((line) => index.has(line, ...wanted));
 }
