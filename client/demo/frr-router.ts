@@ -140,7 +140,8 @@ export class FrrRouter {
 
   /** Each end is named after the other router, as `to-r2`. */
   async connect(other: FrrRouter, portTo = (name: string): string => `to-${name}`): Promise<void> {
-    const [near, far] = [portTo(other.name), portTo(this.name)];
+    const near = portTo(other.name);
+    const far = portTo(this.name);
     await this.run(
       "ip",
       "link",

@@ -36,7 +36,9 @@ export interface TestList {
 }
 
 const OUTER_KEY = "tenure-test";
-const [FIRST, SECOND, THIRD] = ["tenure-1", "tenure-2", "tenure-3"] as const;
+const FIRST = "tenure-1";
+const SECOND = "tenure-2";
+const THIRD = "tenure-3";
 
 /**
  * `leafPath` has the local names down to a leaf of type empty, which each entry gets: a device may drop an empty entry.

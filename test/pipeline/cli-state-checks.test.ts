@@ -185,7 +185,8 @@ test.each([
 
 /** Two OSPF routers. The first loses its neighbor for good with the lasting change, and so does the second if `losesPartner`. */
 async function failedUnderDrain(name, onFailure, losesPartner) {
-  const [first, second] = [await added(`${name}1`, OSPF), await added(`${name}2`, OSPF)];
+  const first = await added(`${name}1`, OSPF);
+  const second = await added(`${name}2`, OSPF);
   const neighbors = (isAffected) => (line, run) =>
     line === "show ip ospf neighbor" && !(isAffected && first.log.includes(LASTING)) ? neighbor(7) : run();
   first.fault = neighbors(true);

@@ -101,18 +101,14 @@ const CONFIGURATIONS = {
 
 export const ROUTERS = Object.keys(CONFIGURATIONS);
 const LINKS = ["e1 e2", "e1 core", "e2 core", "e1 isp", "e2 isp", "e1 customer"];
-const QUESTIONS = [
-  "show ip route json",
-  "show bgp ipv4 unicast summary json",
-  "show bgp ipv4 unicast json",
-  "show ip ospf neighbor json",
-];
 
 /** What works on a router: its routes, sessions and neighbors. For a router outside AS 64500, also each path that it has from us. */
 async function factsOf(router) {
-  const [routes, { peers = {} }, { routes: paths = {} }, { neighbors = {} }] = await Promise.all(
-    QUESTIONS.map(async (question) => JSON.parse((await router.vtysh(question)).trim() || "{}")),
-  );
+  const ask = async (question) => JSON.parse((await router.vtysh(question)).trim() || "{}");
+  const routes = await ask("show ip route json");
+  const { peers = {} } = await ask("show bgp ipv4 unicast summary json");
+  const { routes: paths = {} } = await ask("show bgp ipv4 unicast json");
+  const { neighbors = {} } = await ask("show ip ospf neighbor json");
   const isOutside = ["isp", "customer"].includes(router.name);
   const facts = [
     ...Object.entries(routes).flatMap(([prefix, all]) =>
@@ -151,7 +147,8 @@ export async function startEdgeNetwork(track) {
     let earlier = await facts();
     return eventually("the routers to settle", async () => {
       await delay(3500);
-      const [last, now] = [earlier, await facts()];
+      const last = earlier;
+      const now = await facts();
       earlier = now;
       return last.join() === now.join() ? now : undefined;
     });
