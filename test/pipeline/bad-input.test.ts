@@ -8,7 +8,7 @@ import { formatPlace } from "../../model/diagnostic.ts";
 import { generateHostKey } from "../../simulator/protocols/netconf/ssh-server.ts";
 import { commandLine } from "../support/cli/lab.ts";
 import { runInProcess } from "../support/run-cli.ts";
-import { type Site, failureOf, mtuService, startSite, writesTo } from "../support/pipeline-site.ts";
+import { type Site, failureOf, interfaceXml, mtuService, startSite, writesTo } from "../support/pipeline-site.ts";
 import { freePort } from "../support/fixed-ports.ts";
 
 let site: Site;
@@ -30,7 +30,9 @@ test("a change that its protocol cannot express is refused at planning", async (
   const address = `--provider=gnmi --address=127.0.0.1:${device.ports.gnmi}`;
   await cli.ok(`device add starred ${address} --credentials=${site.credentials} --tls-ca=${ca} --yang=${yang}`);
   await site.importOf("starred");
-  expect(await cli.tenure("set starred /interfaces/interface[name=*]/type ethernet")).toMatchObject({
+  const file = join(site.folder, "starred.xml");
+  writeFileSync(file, interfaceXml("*", "<type>ethernet</type>"));
+  expect(await cli.tenure(`load starred ${file}`)).toMatchObject({
     code: 1,
     text: expect.stringMatching(/cannot send this change .* over gNMI.*Nothing was sent/su),
   });

@@ -1,10 +1,9 @@
 /** A request whose computation throws, or takes long. The faults are put into the server's own classes. */
-import { WorkflowClient } from "@temporalio/client";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
+import { workflowId } from "../../contract/workflows.ts";
 import { GraphReadError } from "../../graph/database/read-error.ts";
 import { DocumentError, SchemaCache } from "../../graph/documents/typed-documents.ts";
 import { StoreError } from "../../graph/store-error.ts";
-import { GraphStore } from "../../graph/store.ts";
 import { GoalCache } from "../../server/devices/goal-cache.ts";
 import { newSubmission } from "../../server/new-id.ts";
 import { cancelUnrecorded } from "../../server/plans/unrecorded-plans.ts";
@@ -98,21 +97,16 @@ test("a cancel that a plan's workflow refuses is refused", async () => {
 });
 
 test("a cancel of a record that is being committed names its revision", async () => {
-  const { commitRevision } = GraphStore.prototype;
-  let release: (() => void) | undefined;
-  vi.spyOn(GraphStore.prototype, "commitRevision").mockImplementation(async function (...args) {
-    await new Promise<void>((resolve) => (release = resolve));
-    return commitRevision.apply(this, args);
-  });
-  const definition = mtuService({ name: "recorded", definition: "recorded", mtu: 9000, targets: ["r2"] });
-  await site.imported(["r2"]);
-  const { plan } = await site.startPut(definition, { mode: "record" });
-  await eventually("the commit", () => release);
-  const cancels = vi.spyOn(WorkflowClient.prototype, "_cancelWorkflowHandler");
-  const cancel = cli.tenure(`plan cancel ${plan}`);
-  await eventually("the cancel", () => cancels.mock.settledResults.find(({ type }) => type === "fulfilled"));
-  release();
-  expect(await cancel).toMatchObject({ code: 1, text: expect.stringContaining("it was recorded as revision") });
+  const states = [{ kind: "running" }, { kind: "completed", result: { revision: 7 } }];
+  const { plan, submission } = newSubmission();
+  const temporal = {
+    origin: async (id) => (id === workflowId.changeService(submission) ? { since: "2030-01-01T00:00:00Z" } : undefined),
+    update: async () => ({ kind: "closed" }),
+    cancel: async () => undefined,
+    state: async () => states.shift(),
+  };
+  const context = { temporal, store: { plan: async () => undefined }, closing: new AbortController().signal };
+  await expect(cancelUnrecorded(context, plan, { actor: "a" })).rejects.toThrow("it was recorded as revision 7");
 });
 
 test("a put that is cancelled while it reads its devices ends as a cancelled plan", async () => {
