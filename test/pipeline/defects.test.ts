@@ -1,9 +1,12 @@
 /** A request whose computation throws, or takes long. The faults are put into the server's own classes. */
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
+import { workflowId } from "../../contract/workflows.ts";
 import { GraphReadError } from "../../graph/database/read-error.ts";
 import { DocumentError, SchemaCache } from "../../graph/documents/typed-documents.ts";
 import { StoreError } from "../../graph/store-error.ts";
 import { GoalCache } from "../../server/devices/goal-cache.ts";
+import { newSubmission } from "../../server/new-id.ts";
+import { cancelUnrecorded } from "../../server/plans/unrecorded-plans.ts";
 import type { Simulator } from "../../simulator/simulator.ts";
 import { commandLine } from "../support/cli/lab.ts";
 import { eventually } from "../support/eventually.ts";
@@ -82,6 +85,28 @@ test("a put that is still compiling is in the status, and a cancel ends it", asy
   expect(failureOf(await site.submitted(started)).message).toBe(`plan ${plan} was cancelled; nothing was changed`);
   expect((await site.status()).planning).toBeUndefined();
   expect((await cli.tenure(`plan cancel ${plan}`)).text).toContain("there is no plan");
+});
+
+test("a cancel that a plan's workflow refuses is refused", async () => {
+  const temporal = {
+    origin: async () => ({ since: "2030-01-01T00:00:00Z" }),
+    update: async () => ({ kind: "answered", answer: { kind: "refused", code: "wrong-state", message: "has ended" } }),
+  };
+  const context = { temporal, store: { plan: async () => undefined } };
+  await expect(cancelUnrecorded(context, newSubmission().plan, { actor: "a" })).rejects.toThrow("has ended");
+});
+
+test("a cancel of a record that is being committed names its revision", async () => {
+  const states = [{ kind: "running" }, { kind: "completed", result: { revision: 7 } }];
+  const { plan, submission } = newSubmission();
+  const temporal = {
+    origin: async (id) => (id === workflowId.changeService(submission) ? { since: "2030-01-01T00:00:00Z" } : undefined),
+    update: async () => ({ kind: "closed" }),
+    cancel: async () => undefined,
+    state: async () => states.shift(),
+  };
+  const context = { temporal, store: { plan: async () => undefined }, closing: new AbortController().signal };
+  await expect(cancelUnrecorded(context, plan, { actor: "a" })).rejects.toThrow("it was recorded as revision 7");
 });
 
 test("a put that is cancelled while it reads its devices ends as a cancelled plan", async () => {
