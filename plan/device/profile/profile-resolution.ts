@@ -32,7 +32,6 @@ export function resolveProfiles(
       problems.push(profileProblem(found, file.placeOf(["extends"])));
       continue;
     }
-    problems.push(...emptyGuardProblems(file, found.profile));
     // Patterns may use the types and blocks of the base, so they are checked only now.
     const isChecked = file.isBuiltIn !== true && file.settings.dialect?.patterns !== undefined;
     const problem = isChecked ? patternProblem(found.profile.dialect ?? {}) : undefined;
@@ -40,18 +39,6 @@ export function resolveProfiles(
     else problems.push(profileProblem(problem, file.placeOf(["dialect", "patterns"])));
   }
   return problems.length === 0 ? ok(resolved) : failure(problems);
-}
-
-/** An empty list looks as if it turned the base's guards off. */
-function emptyGuardProblems(file: ProfileFile, { shell }: DeviceProfile): readonly Diagnostic[] {
-  const fields = ["guards", "changeGuards"] as const;
-  const ignored = fields.filter((field) => file.settings.shell?.[field]?.length === 0 && shell?.[field]?.length !== 0);
-  return ignored.map((field) =>
-    profileProblem(
-      `shell.${field}: an empty list does not turn off the guards of the base profile; remove the field`,
-      file.placeOf(["shell", field]),
-    ),
-  );
 }
 
 interface Known {

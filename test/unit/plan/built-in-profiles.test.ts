@@ -123,15 +123,6 @@ test("a profile of another protocol inherits the data rules, not the NETCONF set
   expect([profile.locks, profile.save, profile.advice]).toEqual([undefined, undefined, undefined]);
 });
 
-test("an empty list of guards is refused if the base has guards", () => {
-  const resolved = (base) => {
-    const text = `kind: device-profile\nname: a\nprovider: cli\nextends: ${base}\nshell: { guards: [] }\n`;
-    return resolveProfiles([readProfileFile("a.yaml", text).value], vendors);
-  };
-  expect(resolved("cisco-ios-cli").diagnostics).toMatchObject([{ message: expect.stringContaining("shell.guards") }]);
-  expect(resolved("arista-eos-cli").kind).toBe("ok");
-});
-
 test("an unknown name lists the built-in profiles", async () => {
   await expect(loadProfile("junos")).rejects.toThrow(/No profile or file named junos.*juniper-junos/);
 });
