@@ -65,7 +65,7 @@ export function* loadedLines(dialect: Dialect, load: TextLoad, target: LoadTarge
   const { yields, clear } = yield* requestOf(run, base);
   const kept = isWhole ? keptLines(dialect, start, run.state).flatMap((line) => yieldsOfLine(line, base)) : [];
   const requested = new Set(yields.map((each) => each.text));
-  const missed = (yield* missNotes(run.misses, text.value.looksPrinted)).map(noteText);
+  const missed = (yield* missNotes(run.misses, text.value.looksPrinted, " in desired state")).map(noteText);
   return ok({
     yields: [...kept.filter((each) => !requested.has(each.text)), ...yields],
     clear,

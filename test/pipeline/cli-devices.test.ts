@@ -92,7 +92,7 @@ test("show, search, query, blame, drift and diff work on lines, without secrets"
 test("a negation that matches no line is a warning of the plan, of a procedure, and of an empty change", async () => {
   await added("missed");
   const warning =
-    /missed: line 1: "no ntp server 192.0.2.8": it matches no line; the nearest is "ntp server 192.0.2.9"/gu;
+    /missed: line 1: "no ntp server 192.0.2.8": it matches no line in desired state; the nearest is "ntp server 192.0.2.9"/gu;
   const text = "no ntp server 192.0.2.8\nntp server 192.0.2.7\n";
   expect((await cli.tenure("load missed @", "no ntp server 192.0.2.8")).text.match(warning)).toHaveLength(1);
   const { plan } = await cli.plan("load missed @", text);

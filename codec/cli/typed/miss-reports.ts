@@ -23,22 +23,25 @@ export function shortNegation(miss: Miss): LineProblem | undefined {
   return problemAt(miss, reason, `to remove that line, write ${JSON.stringify(removal)}`);
 }
 
-/** For a text without a short negation. A printed text shows defaults and unknown settings as negations. */
-export function* missNotes(misses: readonly Miss[], isPrinted: boolean): Steps<readonly LineProblem[]> {
+/**
+ * For a text without a short negation. A printed text shows defaults and unknown settings as negations.
+ * `place` follows "matches no line". A device may have a line that desired state lacks, and a plan then removes it.
+ */
+export function* missNotes(misses: readonly Miss[], isPrinted: boolean, place = ""): Steps<readonly LineProblem[]> {
   const notes: LineProblem[] = [];
   for (const miss of misses) {
     yield;
     if (isPrinted && (miss.isDefault || isNewLine(miss))) continue;
     const nearest = miss.longer ?? (notes.length < MOST_SEARCHES ? nearestTo(miss) : undefined);
     const hint = nearest === undefined ? "" : `; the nearest is ${quoted(configLine(nearest))}`;
-    notes.push(problemAt(miss, consequenceOf(miss) + hint));
+    notes.push(problemAt(miss, consequenceOf(miss, place) + hint));
   }
   return notes;
 }
 
-function consequenceOf(miss: Miss): string {
+function consequenceOf(miss: Miss, place: string): string {
   if (!miss.isNegation) return "the device would ignore it";
-  return isNewLine(miss) ? "it matches no line, and is added as one" : "it matches no line";
+  return isNewLine(miss) ? "it matches no line, and is added as one" : `it matches no line${place}`;
 }
 
 function nearestTo({ before, words }: Miss): Chain | undefined {
