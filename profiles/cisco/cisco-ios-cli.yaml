@@ -246,8 +246,8 @@ roles: &roles
   shutdown: ['^(?:interface|vlan) \S+ > (?:shutdown|state suspend)$']
   routed: ['^interface \S+ > no switchport$']
   address:
-    - '^interface \S+ > ip address (?<address>[\d.]+) (?<mask>[\d.]+)'
-    - '^interface \S+ > ipv6 address (?<address>\w*:[\w:]+)/(?<length>\d+)'
+    - '^interface \S+(?: point-to-point| multipoint)? > ip address (?<address>[\d.]+) (?<mask>[\d.]+)'
+    - '^interface \S+(?: point-to-point| multipoint)? > ipv6 address (?<address>\w*:[\w:]+)/(?<length>\d+)'
     - '^interface \S+ > (?:standby|vrrp|glbp) (?:\d+ )?ip (?<address>[\d.]+)'
     - '^interface \S+ > ip (?:address )?(?<value>dhcp$|dhcp client-id|negotiated|unnumbered)'
   vrf: ['^interface \S+ > (?:ip )?vrf forwarding (?<value>\S+)']

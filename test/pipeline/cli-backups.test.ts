@@ -140,6 +140,15 @@ test("a recorded service adds no line to a read-only device that may replace ano
   expect((await put(20, " --allow-unmatched-lines")).text).toContain("recorded as revision");
 });
 
+test("a recorded service may add a new line to a read-only device, and change its own value", async () => {
+  await addedVrp("owned");
+  for (const size of [1600, 9216]) {
+    const rules = [{ lines: `interface GE0/0/1\n jumboframe enable ${size}` }];
+    const { text } = await cli.tenure("service put @ --record", linesService("jumbo", "owned", rules));
+    expect(text).toContain("recorded as revision");
+  }
+});
+
 test("an IOS account that may not set up its terminal is read through the pager", async () => {
   const config = Array.from({ length: 60 }, (_, at) => `interface Loopback${at}\n description l${at}\n`).join("");
   const shell = await ShellSimulator.start({ platform: "ios", config, user: LOGIN, enable: "second" });

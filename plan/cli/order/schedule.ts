@@ -45,7 +45,7 @@ const MAX_WRITES = 6;
 const MAX_REMEDIES = 2;
 /** One remedy often frees other edits, but costs a round. When those rounds have tried this many edits, all get it at once. */
 const MAX_RETRIED_EDITS = 400;
-const SEARCH_LIMIT = "another order may avoid this, but the change is too large to try them all";
+const SEARCH_LIMIT = "the change is too large to search for an order that avoids this";
 
 interface Round {
   readonly waits: Waits;

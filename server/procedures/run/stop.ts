@@ -36,7 +36,9 @@ export function failed(run: ProcedureRun, reason: Reason): Progress {
 
 /** The way back has reverted the change, and has stopped at the check before the undrain. */
 export function awaitsUndrain(run: ProcedureRun): boolean {
-  return run.progress.isGoingBack && presentStep(run)?.kind === "check";
+  const { isGoingBack, tasks } = run.progress;
+  const reverts = tasks.filter(({ kind }) => kind === "back");
+  return isGoingBack && presentStep(run)?.kind === "check" && reverts.length === 1;
 }
 
 /** On the way back, the loss may be unrelated, or may have outlasted the change. Only a person can tell. */

@@ -199,7 +199,7 @@ describe("if no order keeps a path", () => {
   test("the plan says so if the change is too large to try every order", () => {
     const routes = Array.from({ length: 60 }, (_, at) => `ip route 10.9.${at}.0 255.255.255.0 10.0.0.2\n`).join("");
     expect(cuts[0].message).not.toContain("too large");
-    expect(valueOf(ios.plan(before, after + routes)).cuts[0].message).toContain("too large to try them all");
+    expect(valueOf(ios.plan(before, after + routes)).cuts[0].message).toContain("too large to search");
   });
 
   test("the other paths are still kept", () => {

@@ -22,6 +22,12 @@ test.each([
   ],
   [IOS, "interface Vlan10\n ip address 192.0.2.5 255.255.255.252", "", ["192.0.2.4/30", "192.0.2.5/32"]],
   [IOS, "interface Vlan10\n standby 1 ip 192.0.2.1", "interface Vlan10", []],
+  [
+    IOS,
+    "interface Serial0/0/0\n ip address 192.0.2.1 255.255.255.252",
+    "interface Serial0/0/0\ninterface Serial0/0/0.100 point-to-point\n ip address 192.0.2.1 255.255.255.252",
+    [],
+  ],
   [IOS, "ip default-gateway 192.0.2.1", "", []],
   [EOS, "ip route 0.0.0.0/0 192.0.2.1\nip route 0.0.0.0/0 192.0.2.2", "ip route 0.0.0.0/0 192.0.2.2", []],
   [EOS, "interface Vlan10\n   ip address virtual 192.0.2.1/24", "interface Vlan10", ["192.0.2.0/24", "192.0.2.1/32"]],
