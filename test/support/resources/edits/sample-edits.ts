@@ -91,10 +91,10 @@ export class SampleEdits {
     const { proved, skipped } = await lab.discover({ kinds: [kind] });
     const draft = proved.find((each) => !each.obstacles && keyOf(kind, specOf(each)) === key);
     const adopted = new Trial(lab, kind, this.#set, settings);
-    // Drawn settings may contradict each other in a way that the schema does not forbid.
+    // Drawn settings may contradict each other, or break a commit rule, in a way that the schema does not forbid.
     const differing = proved
       .flatMap(({ obstacles = [] }) => obstacles)
-      .filter((each) => each.startsWith("would change"));
+      .filter((each) => each.startsWith("would change") || each.includes("; Junos allows "));
     if (draft === undefined && settings.length > 0 && differing.length > 0)
       return void tally.count("refused", `not discovered\n    ${JSON.stringify([settings, differing])}`);
     adopted.require(draft !== undefined, "an object that is read is discovered", lab, [
