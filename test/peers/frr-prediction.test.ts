@@ -41,11 +41,18 @@ const STRAY_NEGATION =
 const UNNUMBERED_ENTRY = /^(?:no )?ip(?:v6)? prefix-list \S+ (?:permit|deny)/u;
 
 /**
+ * A member that joined its group later has not inherited the map of an inactive family, and takes the same map as its
+ * own. The configuration does not show that, so Tenure refuses the line in both cases.
+ */
+const GROUP_MAP_OF_IPV6 = /^it conflicts with ".* ipv6 unicast > neighbor UP route-map /u;
+
+/**
  * Where FRR would do what nobody asked for, Tenure deliberately changes nothing and sends nothing.
  * It also refuses to negate a line with another value, and to overwrite an `%unset` line.
  */
 function isWithheld(command, { cause, reason, changes = [] }) {
   if (cause === "value" || reason?.startsWith("it cannot overwrite")) return true;
+  if (GROUP_MAP_OF_IPV6.test(reason ?? "")) return true;
   if (UNNUMBERED_ENTRY.test(command)) return changes.length !== 1;
   return changes.length === 0 && STRAY_NEGATION.test(command);
 }

@@ -15,11 +15,13 @@ export interface Interruption {
 export class PathKeeper {
   /** The paths for whose sake a command was refused. The scheduler clears it. */
   readonly objections = new Set<KeptPath>();
+  readonly paths: readonly KeptPath[];
   readonly #abandoned = new Set<KeptPath>();
   readonly #readersById = new Map<string, Set<KeptPath>>();
   readonly #readers = new PathIndex<Set<KeptPath>>();
 
   constructor(paths: readonly KeptPath[], start: CliState) {
+    this.paths = paths;
     for (const path of paths) this.#evaluate(path, start);
   }
 

@@ -31,6 +31,7 @@ import { unreleasedSubnets } from "./subnet-rules.ts";
 import { whyUnreachable } from "./unreachable.ts";
 import { type Progress, waitsAmong } from "./wait-rules.ts";
 import { Waits } from "./waits.ts";
+import { type KeptPath, WEIGHT } from "../access/paths/kept-path.ts";
 
 export interface Scheduled {
   readonly script: Script;
@@ -64,7 +65,7 @@ export function schedule(given: Task): Scheduled {
 }
 
 function keepingPaths(task: Task, isExact: boolean): Scheduled {
-  const greedy = new Scheduler(task, isExact).run();
+  const greedy = withFewestGaps(task, isExact);
   const { cuts, gaps } = greedy.script;
   if (cuts.length === 0 || greedy.stuck.size > 0) return greedy;
   const result = searchOrder(new Script(task, isExact));
@@ -74,6 +75,24 @@ function keepingPaths(task: Task, isExact: boolean): Scheduled {
   const searched = new Scheduler(task, isExact).run(result.first);
   const { script, stuck } = searched;
   return stuck.size === 0 && script.cuts.length === 0 && script.gaps.length <= gaps.length ? searched : greedy;
+}
+
+/**
+ * Keeping an old neighbor until the end can hold back a policy, which then needs its peer shut down. An outage that is
+ * certain is worse than the early end of a path that is only one of several.
+ */
+function withFewestGaps(task: Task, isExact: boolean): Scheduled {
+  const careful = new Scheduler(task, isExact).run();
+  const { gaps, keeper } = careful.script;
+  if (gaps.length === 0 || !keeper.paths.some(isOneOfSeveral)) return careful;
+  const scheduler = new Scheduler(task, isExact);
+  scheduler.script.keeper.abandon(scheduler.script.keeper.paths.filter(isOneOfSeveral));
+  const direct = scheduler.run();
+  return direct.stuck.size === 0 && direct.script.gaps.length < gaps.length ? direct : careful;
+}
+
+function isOneOfSeveral({ weight }: KeptPath): boolean {
+  return weight === WEIGHT.oneOfSeveral;
 }
 
 class Scheduler implements Progress {

@@ -209,3 +209,14 @@ describe("if no order keeps a path", () => {
     expect(planned.commands.indexOf(DEFAULT_ROUTE)).toBeLessThan(planned.commands.indexOf("ip routing"));
   });
 });
+
+test("an old neighbor is removed early rather than a remaining one shut down", () => {
+  const peer = "router bgp 64501\n neighbor 198.51.100.2 remote-as 64502\n";
+  const list = "bgp community-list standard C seq 5 permit 64501:2\n";
+  const map = (name) => `route-map ${name} permit 10\n match community C\n`;
+  const family = (line) => ` address-family ipv4 unicast\n  ${line}\n`;
+  const old = ` neighbor 10.0.0.1 remote-as 65010\n${family("neighbor 10.0.0.1 route-map B out")}`;
+  const added = ` neighbor 10.0.0.2 remote-as 65020\n${family("neighbor 198.51.100.2 route-map A out")}`;
+  const { commands, gaps } = valueOf(frr.plan(list + map("B") + peer + old, map("A") + peer + added));
+  expect([commands.filter((line) => line.includes("198.51.100.2 shutdown")), gaps]).toEqual([[], []]);
+});

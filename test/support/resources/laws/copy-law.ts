@@ -35,6 +35,12 @@ function addedNodes(before: ResourceLab, after: ResourceLab, ignored: readonly s
     .sort();
 }
 
+/** A further VLAN in the original's instance is an object of its own, and no setting. */
+function isInOtherVlan(path: string): boolean {
+  const name = /\/vlans\/vlan\[name='([^']*)'\]/u.exec(path)?.[1];
+  return name !== undefined && !name.includes(String(ORIGINAL));
+}
+
 /** Adds settings from the schema to the original's objects. None of them changes a field. */
 function withSettings(start: ResourceLab, random: Random): { lab: ResourceLab; settings: string[] } {
   const readings = (lab: ResourceLab) => [...KINDS.keys()].map((kind) => readingOf(lab, kind));
@@ -49,6 +55,7 @@ function withSettings(start: ResourceLab, random: Random): { lab: ResourceLab; s
     const [, { nodes }] = random.of(objects);
     const setting = drawSetting(lab.tree(), [nodes[0]!.path], random);
     if (setting === undefined || validateTree(setting.tree).length > findings) continue;
+    if (isInOtherVlan(setting.path)) continue;
     const next = lab.fork();
     next.load(setting.tree);
     if (!isDeepStrictEqual(readings(next), fields)) continue;
