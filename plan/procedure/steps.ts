@@ -17,6 +17,11 @@ export interface StepLink extends StepPlace {
   readonly undoUntil?: number | undefined;
 }
 
+/** An undo only takes back what was sent under the same approvals, so it may use them even if they have lapsed. */
+export function isUndoDue(link: StepLink | undefined, now: number): boolean {
+  return now < (link?.undoUntil ?? 0);
+}
+
 /** Whether it ends a temporary change. Such a step may still run after the window has closed. */
 export function isUndo({ reverts, revertsPlan }: Pick<ChangeStep, "reverts" | "revertsPlan">): boolean {
   return (reverts ?? revertsPlan) !== undefined;

@@ -114,7 +114,7 @@ export async function procedureCommands(
   const isAllowed = async (back?: true): Promise<boolean> =>
     (await whyNotContinue(store, view, { actor: "", back })) === undefined;
   const mayPlanAgain = !isRunning(run) && view.state !== PlanState.applied && !(await busyRefusal(store, run));
-  const isStale = run.progress.reasons[0]?.code === "stale";
+  const isStale = ["stale", "approvals-changed"].includes(run.progress.reasons[0]?.code ?? "");
   const backPurpose = awaitsUndrain(run) ? "undrain without the check" : "go back under the same approval";
   const commands = [
     [!isStale && (await isAllowed()), "continue", continueCommand(run)],

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { readApiAccess } from "../../runtime/api/api-access.ts";
 import { mtuService, startSite } from "../support/pipeline-site.ts";
-import { CONFIRM, UNDRAIN, drain, mtu, portOf, procedureLab } from "../support/procedure-lab.ts";
+import { CONFIRM, UNDRAIN, drain, historyOf, mtu, portOf, procedureLab } from "../support/procedure-lab.ts";
 import { runInProcess } from "../support/run-cli.ts";
 
 const POLICY = `kind: approval-policy
@@ -81,4 +81,31 @@ test("no further change is sent for an approver who was removed, but the way bac
   await site.waitForPlan(plan.plan);
   await as("author1", `plan continue ${plan.plan} --back`);
   expect(portOf(devices[2])).toBe("- -");
+});
+
+test("an approver who has left the group starts no procedure, but a running one still undrains", async () => {
+  const usePolicy = async (members, rules = "") => {
+    const policy = `kind: approval-policy\nname: ops\ngroups: {netops: [${members}]}\nrules: [${rules}]\n`;
+    writeFileSync(join(folder, "approvals.yaml"), policy);
+    await site.worker().shutDown();
+    await site.restart();
+    address = (await readApiAccess(site.folder)).address;
+  };
+  await usePolicy("san1, san2", "{groups: {netops: 1}}");
+  const running = await create("author1", [drain("leaf"), CONFIRM, UNDRAIN]);
+  await approve("san1", running);
+  await lab.paused(running);
+  const held = await create("author1", [drain("edge"), mtu("edge", 1400), UNDRAIN]);
+  await as("san1", `plan approve ${held.plan} --digest ${held.digest} --hold`);
+  const before = historyOf(devices[0]);
+
+  // The undrain now has another requirement than its review showed.
+  await usePolicy("san2", "{devices: [edge], groups: {netops: 1}}");
+  await as("author1", `plan apply ${held.plan} --no-wait`);
+  expect(await site.waitForPlan(held.plan)).toMatchObject({ state: "stale", reasons: [{ code: "approvals-changed" }] });
+  expect(historyOf(devices[0])).toEqual(before);
+  const message = "the procedure needs a new approval: san1 is no longer in group netops";
+  expect((await as("author1", "status")).spoiled).toContainEqual({ plan: held.plan, message });
+  await as("author1", `plan continue ${running.plan} --no-wait`);
+  expect([(await site.waitForPlan(running.plan)).state, portOf(devices[2])]).toEqual(["applied", "- -"]);
 });

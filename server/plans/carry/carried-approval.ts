@@ -4,10 +4,11 @@ import { entriesFor } from "../../../graph/documents/shared-documents.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { type TimedApproval, commonWindow, hasExpired, utcText } from "../../../plan/approval/approval-window.ts";
+import { reasonsLine } from "../../../plan/review/reason.ts";
 import type { CacheKind } from "../../caches.ts";
 import { allowedSpan, earliest, planSchedule } from "../../calendars/schedule.ts";
-import { planScopeRefusal, rolesOfUser } from "../../identity/scopes/scope-refusal.ts";
 import type { ServerContext } from "../../server-context.ts";
+import { approverStanding, lapsedApprovals } from "../decisions/approver-standing.ts";
 import { readSection } from "../plan-document.ts";
 import { isUndecided } from "../plan-views.ts";
 import { planContents, planWindow, revisionBody } from "../stored-plan.ts";
@@ -37,8 +38,10 @@ export async function carriedApproval(
   const own = approvals.find((each) => each.approver === approver);
   if (earlier === undefined || own === undefined)
     return { kind: "refused", message: `${approver} has no approval that plan ${view.plan.plan} can take over` };
-  const message = (await carryObstacle(context, earlier, view)) ?? (await revocation(context, earlier, own));
+  const message = await carryObstacle(context, earlier, view);
   if (message !== undefined) return { kind: "refused", message };
+  const standing = await approverStanding(context, earlier.plan, own);
+  if (standing.kind === "lapsed") return { kind: "refused", message: standing.message };
   return { kind: "carried", times: carriedTimes(earlier, approvals), from: earlier.plan.plan };
 }
 
@@ -76,11 +79,7 @@ async function lateObstacle(context: ServerContext, earlier: PlanView, device: s
   const stop = await catchUpStop(store, earlier);
   if (stop !== undefined) return stop.message;
   // The plan of one device may need fewer approvals than the change did.
-  for (const approval of await approvalsOf(store, earlier.plan.plan)) {
-    const revoked = await revocation(context, earlier, approval);
-    if (revoked !== undefined) return revoked;
-  }
-  return undefined;
+  return reasonsLine(await lapsedApprovals(context, earlier)) || undefined;
 }
 
 /** The documents of a plan never change, so two plans are compared once. The other checks are repeated for each approval. */
@@ -125,20 +124,6 @@ async function latePart(
   const [planned] = (await planContents(store, view.plan)).sections;
   const [writes] = entriesFor((await revisionBody(store, earlier.plan.body))?.devices ?? [], [device]);
   return planned && readPart(context, await readSection(store, planned.section), writes);
-}
-
-/** Roles from single sign-on count as they were at the last sign-in. */
-export async function revocation(
-  { store, access }: ServerContext,
-  { plan }: PlanView,
-  { approver, credential }: Approval,
-): Promise<string | undefined> {
-  if (access?.hasUsers() !== true || credential?.kind === "local") return undefined;
-  const holder = rolesOfUser(store, approver);
-  if (holder === undefined) return `there is no user ${approver}`;
-  const isRevoked = store.users.table.tokens.some(({ id, revoked }) => revoked && id === credential?.id);
-  if (isRevoked) return `the token with which ${approver} approved was revoked`;
-  return planScopeRefusal(store, plan, { actor: approver, holder, needed: ["approver"] });
 }
 
 /** Each gets the window that all had in common, so none can widen it. A plan that has started needs no second `plan apply`. */

@@ -1,6 +1,7 @@
 /** Whether a person's approval counts. The approval itself, the inbox and a plan's actions all ask here. */
 import { PlanState } from "../../../contract/plan-state.ts";
 import { planScopeRefusal, rolesOfUser } from "../../identity/scopes/scope-refusal.ts";
+import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import { givenApprovals } from "../../../graph/reads/plan-reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
@@ -16,19 +17,19 @@ export interface Approver extends Pick<DecisionSource, "credential"> {
   readonly isUser: boolean;
 }
 
+interface Refusal {
+  readonly kind: "refused";
+  readonly code: "forbidden" | "author" | "issued-by-author" | "already-approved" | "wrong-state" | "wrong-approver";
+  readonly message: string;
+}
+
 export type ApprovalVerdict =
   | { readonly kind: "counts"; readonly as: GivenApproval; readonly leadsTo: ReturnType<typeof stateAfter> }
-  | {
-      readonly kind: "refused";
-      readonly code:
-        | "forbidden"
-        | "author"
-        | "issued-by-author"
-        | "already-approved"
-        | "wrong-state"
-        | "wrong-approver";
-      readonly message: string;
-    };
+  | Refusal;
+
+type ApproverVerdict =
+  | { readonly kind: "allowed"; readonly as: GivenApproval; readonly shortTeams: readonly string[] }
+  | Refusal;
 
 interface Rules {
   readonly store: GraphStore;
@@ -36,15 +37,35 @@ interface Rules {
 }
 
 export async function checkApproval(
-  { store, approvalPolicy }: Rules,
+  rules: Rules,
   { plan: record, state }: PlanView,
-  { approver, isUser, credential }: Approver,
+  person: Approver,
 ): Promise<ApprovalVerdict> {
-  const { plan, author } = record;
-  const needs: Requirement = record.approval ?? { approvals: 1, author: approvalPolicy?.author };
-  const given = givenApprovals(await store.approvals(plan));
+  const { plan } = record;
+  const { approver } = person;
+  const needs = needsOf(rules, record);
+  const given = givenApprovals(await rules.store.approvals(plan));
   if (given.some((each) => each.approver === approver))
     return { kind: "refused", code: "already-approved", message: `${approver} has already approved plan ${plan}` };
+  const verdict = await checkApprover(rules, record, person);
+  if (verdict.kind === "refused") return verdict;
+  const { as: own, shortTeams } = verdict;
+  if (state !== PlanState.waiting)
+    return { kind: "refused", code: "wrong-state", message: `plan ${plan} is ${state}, not waiting` };
+  if (!isNeeded(needs, given, own, shortTeams))
+    return { kind: "refused", code: "wrong-approver", message: notNeededText(plan, needs, given, approver) };
+  return { kind: "counts", as: own, leadsTo: stateAfter(needs, [...given, { ...own, hold: "start" }]) };
+}
+
+/** Whether the present policy and roles let this person approve the plan, whatever its state and other approvals. */
+export async function checkApprover(
+  rules: Rules,
+  record: PlanRecord,
+  { approver, isUser, credential }: Approver,
+): Promise<ApproverVerdict> {
+  const { store, approvalPolicy } = rules;
+  const { plan, author } = record;
+  const needs = needsOf(rules, record);
   const requester = isUser ? await firstAuthor(store, record) : author;
   const authors = [author, requester, ...(await commitAuthors(store, record))];
   const submitters = [author, requester];
@@ -63,11 +84,11 @@ export async function checkApproval(
   const outOfScope =
     holder && (await planScopeRefusal(store, record, { actor: approver, holder, needed: ["approver"] }));
   if (outOfScope !== undefined) return { kind: "refused", code: "forbidden", message: outOfScope };
-  if (state !== PlanState.waiting)
-    return { kind: "refused", code: "wrong-state", message: `plan ${plan} is ${state}, not waiting` };
-  if (!isNeeded(needs, given, own, shortTeams))
-    return { kind: "refused", code: "wrong-approver", message: notNeededText(plan, needs, given, approver) };
-  return { kind: "counts", as: own, leadsTo: stateAfter(needs, [...given, { ...own, hold: "start" }]) };
+  return { kind: "allowed", as: own, shortTeams };
+}
+
+function needsOf({ approvalPolicy }: Rules, { approval }: PlanRecord): Requirement {
+  return approval ?? { approvals: 1, author: approvalPolicy?.author };
 }
 
 /** Only then does a token that the author issued gain them nothing. */

@@ -5,12 +5,13 @@ import type { PlanView } from "../../../graph/reads.ts";
 import { isStoreError } from "../../../graph/store-error.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { ApprovalWindow } from "../../../plan/approval/approval-window.ts";
-import type { StepLink } from "../../../plan/procedure/steps.ts";
-import { revocation } from "../../plans/carry/carried-approval.ts";
+import { type StepLink, isUndoDue } from "../../../plan/procedure/steps.ts";
+import { reasonsLine } from "../../../plan/review/reason.ts";
 import { stepParts } from "../../plans/carry/change-parts.ts";
-import { changeDifferences } from "../../plans/carry/compare-changes.ts";
+import { type ChangeParts, changeDifferences } from "../../plans/carry/compare-changes.ts";
 import { type Approval, approvalsOf } from "../../plans/carry/lasting-approvals.ts";
 import { setMark } from "../../plans/carry/plan-marks.ts";
+import { presentApprovals } from "../../plans/decisions/approver-standing.ts";
 import { planWindow } from "../../plans/stored-plan.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { reviewedDigest } from "../stored-procedure.ts";
@@ -38,8 +39,15 @@ export async function stepDifferences(
   context: ServerContext,
   reviewed: string,
   now: string,
+  compared: (parts: ChangeParts) => ChangeParts = (parts) => parts,
 ): Promise<readonly string[]> {
-  return changeDifferences(await stepParts(context, reviewed), await stepParts(context, now));
+  return changeDifferences(compared(await stepParts(context, reviewed)), compared(await stepParts(context, now)));
+}
+
+/** A changed policy does not stop an undo whose approvals still meet it. The store checks that they do. */
+function withoutRequirement(parts: ChangeParts): ChangeParts {
+  const terms = [...parts.common].filter(([name]) => name !== "approval" && name !== "consent");
+  return { ...parts, common: new Map(terms) };
 }
 
 /** Returns the obstacle, if there is one. */
@@ -48,14 +56,18 @@ async function carryApprovals(context: ServerContext, view: PlanView, link: Step
   const run = await runOfStep(store, view.plan.plan, link);
   const reviewed = run && reviewedDigest(run.terms, link);
   if (run === undefined || reviewed === undefined) return "the procedure does not wait for this plan";
-  const differences = await stepDifferences(context, reviewed, view.plan.digest);
+  const isUndo = isUndoDue(link, Date.now());
+  const differences = await stepDifferences(
+    context,
+    reviewed,
+    view.plan.digest,
+    isUndo ? withoutRequirement : undefined,
+  );
   if (differences.length > 0) return differences.join("; ");
-  const approvals = await approvalsOf(store, link.procedure);
-  // An undo only takes back what was sent under the same approvals.
-  for (const approval of Date.now() < (link.undoUntil ?? 0) ? [] : approvals) {
-    const revoked = await revocation(context, run.view, approval);
-    if (revoked !== undefined) return revoked;
-  }
+  const { approvals, lapsed } = isUndo
+    ? { approvals: await approvalsOf(store, link.procedure), lapsed: [] }
+    : await presentApprovals(context, run.view);
+  if (lapsed.length > 0) return reasonsLine(lapsed);
   const { until } = await planWindow(store, link.procedure);
   const expires = until === undefined ? undefined : Math.max(until, link.undoUntil ?? 0);
   for (const approval of approvals) await repeatApproval(store, view, { ...approval, expires });

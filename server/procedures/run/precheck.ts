@@ -1,8 +1,10 @@
 /** Before the first write of a round, finds what would stop a later step while a device is drained. */
 import type { PreviewedStep } from "../../../contract/activities/procedure.ts";
-import { stepText } from "../../../plan/procedure/steps.ts";
-import type { Reason } from "../../../plan/review/reason.ts";
+import { isUndo, stepText } from "../../../plan/procedure/steps.ts";
+import { type Reason, reasonsLine } from "../../../plan/review/reason.ts";
 import { supersededText } from "../../commits/superseded.ts";
+import { setMark } from "../../plans/carry/plan-marks.ts";
+import { lapsedApprovals } from "../../plans/decisions/approver-standing.ts";
 import { knownBlockers } from "../../plans/known-blockers.ts";
 import { planContents } from "../../plans/stored-plan.ts";
 import type { ServerContext } from "../../server-context.ts";
@@ -20,6 +22,8 @@ export async function precheckProblem(
   // A later commit does not stop a procedure half-way.
   const superseded = hasChangedNetwork(run) ? undefined : supersededText(context.store, run.view);
   if (superseded !== undefined) return { code: "superseded", message: superseded };
+  const lapse = await reportLapse(context, run);
+  if (lapse !== undefined) return lapse;
   const { device } = run.terms.rounds[run.progress.round] ?? {};
   for (const { index, forward } of previews) {
     const step = presentSteps(run)[index];
@@ -36,4 +40,16 @@ export async function precheckProblem(
     if (blocker !== undefined) return { ...blocker, message: `${name} could not be sent: ${blocker.message}` };
   }
   return undefined;
+}
+
+/** A round that begins with an undrain may start. Each of its later steps asks again. */
+async function reportLapse(context: ServerContext, run: ProcedureRun): Promise<Reason | undefined> {
+  const first = presentSteps(run).find((step) => step.kind === "change");
+  if (first !== undefined && isUndo(first)) return undefined;
+  const lapsed = await lapsedApprovals(context, run.view);
+  const [reason] = lapsed;
+  if (reason === undefined) return undefined;
+  const message = `the procedure needs a new approval: ${reasonsLine(lapsed)}`;
+  await setMark(context.store, run.view.plan.plan, "Spoiled", message);
+  return { ...reason, message };
 }

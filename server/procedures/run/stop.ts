@@ -18,6 +18,7 @@ import { inheritedPlans } from "./temporary-steps.ts";
 const END_STATES: Partial<Record<ReasonCode, PlanState>> = {
   cancelled: PlanState.cancelled,
   stale: PlanState.stale,
+  "approvals-changed": PlanState.stale,
   expired: PlanState.expired,
 };
 
