@@ -106,7 +106,7 @@ export interface GraphStore extends StoreReads, StoreWrites {
   /** Deletes the running versions of a device that had been replaced before a time, in epoch milliseconds. */
   expireVersions(device: string, before: number): Promise<void>;
   /** What `prune` would drop; changes nothing. */
-  previewPrune(before: Date, plansSince?: string): Promise<PruneReport>;
+  previewPrune(before: Date, plansSince?: string, keepRevision?: number): Promise<PruneReport>;
   /**
    * Copies journal, documents and ciphertexts (never the keys of secrets) into an empty folder while writes go on.
    * Errors: `not-empty`, `document-damaged`; `no-space` if it would start in the reserve.
@@ -283,7 +283,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
           if (oldest !== undefined) await clockWatch.trim(oldest, await versions.earliestTime());
           return pruned;
         }),
-      previewPrune: (before, plansSince) => upkeep.run(() => previewPrune(pruning, before, plansSince)),
+      previewPrune: (...limits) => upkeep.run(() => previewPrune(pruning, ...limits)),
       backup: (folder) =>
         upkeep.run(async () => {
           const shortage = space.shortage();

@@ -216,7 +216,7 @@ export const AREAS: readonly Area[] = [
       ...tests("integration/{graph,postgres}", "*"),
       ...tests("crash", "graph-*"),
       ...tests("property/server", "*"),
-      ...tests("pipeline", "clock-difference full-disk lost-data"),
+      ...tests("pipeline", "clock-difference full-disk kept-history lost-data"),
       ...tests("integration/pipeline", "pipeline-upkeep"),
     ],
     story: tests("integration/graph", "graph-store"),

@@ -15,7 +15,7 @@ import type { JournalEntry, JournalRecord, PruneEntry, SnapshotEntry } from "../
 import type { ChainPosition } from "../journal/record-line.ts";
 import type { Mutex } from "../mutex.ts";
 import type { GraphDatabase } from "../start/graph-database.ts";
-import { META } from "../statements/reads.ts";
+import { META, REVISION } from "../statements/reads.ts";
 import { StoreError } from "../store-error.ts";
 import { type ImageSource, type JournalImage, imageOfJournal, imageOfSnapshot, replayed } from "./journal-image.ts";
 import { type Retention, type Unneeded, openRetention } from "./retention.ts";
@@ -29,6 +29,8 @@ export interface PruneRequest {
   readonly before: Date;
   /** Plans that ended at or after this time are kept, however old they are: ISO 8601, UTC. */
   readonly plansSince?: string | undefined;
+  /** This revision and the later ones stay readable, however old they are. */
+  readonly keepRevision?: number | undefined;
   readonly actor: string;
   readonly key: string;
 }
@@ -53,6 +55,8 @@ export interface PruneReport {
   readonly oldestKept: string | undefined;
   /** The later time that a prune uses for it, if the clock may have been set forward since. */
   readonly oldestKeptCountsAs?: string;
+  /** Present if `keepRevision` has kept segments that are old enough: their last record. */
+  readonly lastOldRecord?: number;
   /** Documents and ciphertexts that nothing needs. */
   readonly documents: { readonly count: number; readonly bytes: number };
 }
@@ -96,11 +100,11 @@ export async function pruneHistory(context: PruneContext, request: PruneRequest)
       alreadyThere: true,
     };
   }
-  const drop = await context.writing(async () => {
-    const older = await olderSegments(context, request);
+  const { drop, ...stop } = await context.writing(async () => {
+    const cut = await cutOf(context, request);
     // Otherwise a record that comes during the prune would be dropped with the newest segment.
-    if (older.at(-1)?.last.n === journal.last.n) journal.endSegment();
-    return older;
+    if (cut.drop.at(-1)?.last.n === journal.last.n) journal.endSegment();
+    return cut;
   });
   const planned = await plan(context, drop, request);
   if (planned.kind === "drop") {
@@ -113,22 +117,42 @@ export async function pruneHistory(context: PruneContext, request: PruneRequest)
   }
   const unneeded = await planned.unneededNow();
   await removeUnneeded(unneeded, { documents, sealedDocuments });
-  return { ...reportOf(context, { ...planned, unneeded }), ...(await oldestKept(context, [])) };
+  return { ...reportOf(context, { ...planned, unneeded }), ...(await oldestKept(context, [])), ...stop };
 }
 
 /** What `pruneHistory` would do; changes nothing. Needs the same. */
-export async function previewPrune(context: PruneContext, before: Date, plansSince?: string): Promise<PruneReport> {
-  const drop = await olderSegments(context, { before });
+export async function previewPrune(
+  context: PruneContext,
+  before: Date,
+  plansSince?: string,
+  keepRevision?: number,
+): Promise<PruneReport> {
+  const { drop, ...stop } = await cutOf(context, { before, keepRevision });
   const planned = await plan({ ...context, documents: overlayDocuments(context.documents) }, drop, {
     before,
     plansSince,
   });
-  return { ...reportOf(context, planned), ...(await oldestKept(context, drop)) };
+  return { ...reportOf(context, planned), ...(await oldestKept(context, drop)), ...stop };
 }
 
 /* ---- what goes ---- */
 
-type Limits = Pick<PruneRequest, "before" | "plansSince">;
+type Limits = Pick<PruneRequest, "before" | "plansSince" | "keepRevision">;
+
+interface Cut extends Pick<PruneReport, "lastOldRecord"> {
+  readonly drop: readonly SegmentSpan[];
+}
+
+/** A snapshot holds the last revision before it, so a revision is readable as long as the record of the next one stays. */
+async function cutOf(context: PruneContext, limits: Limits): Promise<Cut> {
+  const older = await olderSegments(context, limits);
+  const { keepRevision } = limits;
+  const [next] = keepRevision === undefined ? [] : await context.graph.read(REVISION, { id: keepRevision + 1 });
+  const firstKept = Number(next?.["record"] ?? Infinity);
+  const lastOldRecord = older.at(-1)?.last.n ?? 0;
+  if (lastOldRecord < firstKept) return { drop: older };
+  return { drop: older.filter(({ last }) => last.n < firstKept), lastOldRecord };
+}
 
 async function olderSegments({ journal, clock }: PruneContext, limits: Limits): Promise<readonly SegmentSpan[]> {
   const segments = await journal.segments();

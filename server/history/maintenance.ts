@@ -6,9 +6,9 @@ import type { BackupView, PruneView } from "../../contract/api/history/maintenan
 import type { PruneRequest } from "../../contract/api/history/requests.ts";
 import type { RunView } from "../../contract/api/system/runs.ts";
 import { LocalRuns } from "../local-runs.ts";
-import { pruneWithHolds } from "../plans/holds/prune-with-holds.ts";
 import type { RequestContext } from "../request-context.ts";
 import { badRequest, conflict } from "../request-error.ts";
+import { pruneUnneeded } from "./prune-history.ts";
 import { readInstant } from "./revision-query.ts";
 
 type Report = PruneView | BackupView;
@@ -25,7 +25,7 @@ export class MaintenanceRuns {
 
   prune({ mode, key, ...request }: PruneRequest, actor: string): StartedRun {
     const before = readInstant(request.before);
-    return this.#runs.track(pruneWithHolds(this.#context, { before, actor, key }, mode));
+    return this.#runs.track(pruneUnneeded(this.#context, { before, actor, key }, mode));
   }
 
   backup(folder: string): StartedRun {

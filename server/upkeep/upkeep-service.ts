@@ -6,8 +6,8 @@ import { type FoldedLog, openFoldedLog } from "../../graph/disk/folded-log.ts";
 import { DAY_MS } from "../../graph/documents/retained-files.ts";
 import { createMutex } from "../../graph/mutex.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
+import { type HistoryPruneReport, pruneUnneeded } from "../history/prune-history.ts";
 import type { HoldContext } from "../plans/holds/planned-changes.ts";
-import { pruneWithHolds } from "../plans/holds/prune-with-holds.ts";
 import { writeRotatedBackup } from "./rotate-backups.ts";
 import type { UpkeepSettings } from "./settings.ts";
 
@@ -99,8 +99,14 @@ export class UpkeepService {
     if (settings.prune === undefined) throw new RangeError(`no settings of ${task}`);
     const before = new Date(now.getTime() - settings.prune.keepDays * DAY_MS);
     const request = { before, actor: "upkeep", key: `upkeep/${now.toISOString()}` };
-    const { dropped, documents, heldPlans } = await pruneWithHolds(this.#options, request);
-    const kept = heldPlans === undefined ? "" : `; plans were kept for the held changes of ${heldPlans.join(", ")}`;
-    return `pruned ${String(dropped?.revisions ?? 0)} revisions and ${String(documents.count)} documents${kept}`;
+    return pruneSummary(await pruneUnneeded(this.#options, request));
   }
+}
+
+function pruneSummary({ dropped, documents, heldPlans, keptFor = [] }: HistoryPruneReport): string {
+  return [
+    `pruned ${String(dropped?.revisions ?? 0)} revisions and ${String(documents.count)} documents`,
+    ...(heldPlans === undefined ? [] : [`plans were kept for the held changes of ${heldPlans.join(", ")}`]),
+    ...keptFor.map(({ plan, revision }) => `revision ${String(revision)} was kept for the unfinished plan ${plan}`),
+  ].join("; ");
 }

@@ -28,7 +28,7 @@ export function addHistoryPrune(program: Command, cli: CliRun): void {
   addCommand<PruneOptions>(history, cli, {
     usage: "prune",
     summary:
-      "Delete history older than a time, in whole days. Current state and open plans are kept. Pruned revisions cannot be shown or restored.",
+      "Delete history older than a time, in whole days. Current state, open plans and the history that unfinished changes need are kept. Pruned revisions cannot be shown or restored.",
     examples: [
       "tenure history prune --before 2030-01-31T00:00:00Z --preview",
       "tenure history prune --before 2030-01-31T00:00:00Z",
@@ -57,14 +57,23 @@ export function addHistoryPrune(program: Command, cli: CliRun): void {
 }
 
 function pruneText(
-  { alreadyThere, dropped, prunedAt, oldestKept, oldestKeptCountsAs, documents, heldPlans = [] }: PruneView,
+  {
+    alreadyThere,
+    dropped,
+    prunedAt,
+    oldestKept,
+    oldestKeptCountsAs,
+    documents,
+    heldPlans = [],
+    keptFor = [],
+  }: PruneView,
   mode: "prune" | "preview",
 ) {
   const lines: string[] = [];
   const outcome = mode === "preview" ? "would be deleted" : "deleted";
   if (alreadyThere) lines.push("already pruned with this key");
   if (dropped === undefined) {
-    lines.push("no part of the journal is old enough");
+    lines.push(`no part of the journal ${keptFor.length === 0 ? "is old enough" : "can be deleted"}`);
   } else {
     const { first, last, revisions, bytes } = dropped;
     lines.push(`records ${first} to ${last} ${outcome}: ${revisions} revisions, ${bytes} bytes`);
@@ -77,6 +86,10 @@ function pruneText(
   lines.push(`${documents.count} unreferenced documents, ${documents.bytes} bytes, ${outcome}`);
   if (prunedAt !== undefined)
     lines.push(`history begins with revision ${prunedAt.revision} (${timeText(prunedAt.time)})`);
+  for (const { plan, revision } of keptFor)
+    lines.push(
+      `plan ${plan} is unfinished, so revision ${revision} and later ones are kept. To finish or undo it, see: tenure plan show ${plan}`,
+    );
   for (const plan of heldPlans)
     lines.push(
       `plan ${plan} has a held change, so it and later plans are kept. To lift the hold, run: tenure plan lift ${plan}`,

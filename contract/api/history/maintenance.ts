@@ -16,7 +16,7 @@ const pruneView = z
     dropped: records
       .extend({ revisions: z.int(), bytes: z.int() })
       .optional()
-      .describe("The deleted journal records. Absent if no segment is old enough."),
+      .describe("The deleted journal records. Absent if no segment could be deleted."),
     prunedAt: z.object({ revision: z.int(), time: z.string() }).optional().describe("The oldest remaining revision."),
     oldestKept: z.string().optional().describe("The time of the last record in the oldest remaining segment."),
     oldestKeptCountsAs: z
@@ -28,6 +28,10 @@ const pruneView = z
       .array(z.string())
       .optional()
       .describe("Ended plans whose changes are still held. They and all later plans are kept."),
+    keptFor: z
+      .array(z.object({ plan: z.string(), revision: z.int() }))
+      .optional()
+      .describe("The unfinished changes at which the prune stopped, each with the oldest revision that it needs."),
   })
   .meta({ id: "Prune" });
 export type PruneView = Output<typeof pruneView>;

@@ -270,6 +270,19 @@ describe("a prune", () => {
     expect(await aged.store.verify()).toMatchObject({ findings: [], snapshot: { revision: 8 } });
   });
 
+  test.each([1, 3, 4, 5, 8])("leaves revision %i readable if asked to, as its preview says", async (keepRevision) => {
+    const aged = await agedStore();
+    const told = await tellsFrom(aged.store, keepRevision);
+    const preview = await aged.store.previewPrune(dayStart(100), undefined, keepRevision);
+    const report = await aged.store.prune({ before: dayStart(100), keepRevision, actor: "ann", key: "prune" });
+    expect(report).toEqual({ ...preview, oldestKept: report.oldestKept });
+    expect(await tellsFrom(aged.store, keepRevision)).toBe(told);
+    expect([report.dropped !== undefined, report.lastOldRecord !== undefined]).toEqual([
+      keepRevision >= 3,
+      keepRevision < 8,
+    ]);
+  });
+
   test("a preview says the same and changes nothing", async () => {
     const aged = await agedStore();
     const told = await tellsFrom(aged.store, 1);

@@ -6,7 +6,7 @@ import { realFiles } from "../../../graph/disk/files.ts";
 import { upkeepSchema } from "../../../server/upkeep/settings.ts";
 import { UpkeepService } from "../../../server/upkeep/upkeep-service.ts";
 import { dayStart, fillAged, openAged, testClock } from "../../support/graph-aged-store.ts";
-import { testFolder } from "../../support/graph-bodies.ts";
+import { planRecord, testFolder } from "../../support/graph-bodies.ts";
 
 async function lab(settings: object, { filled = false } = {}) {
   const clock = testClock();
@@ -21,7 +21,7 @@ async function lab(settings: object, { filled = false } = {}) {
     onTestFinished(() => service.close());
     return service;
   };
-  return { store, time, open, service: await open() };
+  return { store, clock, time, open, service: await open() };
 }
 
 test("backups rotate, and nothing else in their directory is deleted", async () => {
@@ -84,6 +84,41 @@ test("a prune drops only what is older than keepDays", async () => {
   time.day = 500;
   await service.run("prune");
   expect(await store.prunedAt()).toMatchObject({ revision: await store.currentRevision() });
+});
+
+async function openPlan(store, plan: string, submission: object, approval?: object) {
+  const contents = await store.documents.put(JSON.stringify({ options: {}, sections: [], submission }));
+  const record = planRecord(plan, { contents });
+  await store.putPlan({ plan: record, state: "waiting" });
+  const given = { plan, digest: record.digest, approver: "ann", hold: "hold", key: `approve ${plan}`, ...approval };
+  if (approval !== undefined) await store.recordApproval(given);
+}
+
+test.each([
+  ["a held rollback", 4, "held", {}, true],
+  ["a rollback without an approval", 4, "waiting", undefined, false],
+  ["a held rollback to the newest revision", 8, "held", {}, false],
+  ["a withdrawn rollback", 4, "withdrawn", {}, false],
+  ["a stale rollback that is planned again", 4, "stale", { carry: true }, true],
+  ["a stale rollback that is not planned again", 4, "stale", {}, false],
+])("a prune stops only for an unfinished change, and names it: %s", async (_, to, state, approval, isKept) => {
+  const { service, store } = await lab({ prune: { every: "1d", keepDays: 30 } }, { filled: true });
+  await openPlan(store, "p-back", { kind: "rollback", to, devices: "all" }, approval);
+  if (state === "stale" || state === "withdrawn") await store.recordPlanState({ plan: "p-back", state });
+  const summary = await service.run("prune");
+  expect(summary.includes(`revision ${to} was kept for the unfinished plan p-back`)).toBe(isKept);
+  expect((await store.prunedAt())?.revision).toBe(isKept ? to : 8);
+});
+
+test("a held revert keeps the plan that it reverts, also one without a revision", async () => {
+  const { service, store, clock, time } = await lab({ prune: { every: "1d", keepDays: 30 } }, { filled: true });
+  await openPlan(store, "p-drift", {});
+  await store.recordPlanState({ plan: "p-drift", state: "applied" });
+  await openPlan(store, "p-revert", { kind: "revert", plan: "p-drift" }, {});
+  time.day = 200;
+  clock.to(time.day);
+  await service.run("prune");
+  expect([(await store.plan("p-drift"))?.state, await store.plan("p-rejected")]).toEqual(["applied", undefined]);
 });
 
 test("nothing is pruned while backups fail", async () => {

@@ -1,6 +1,6 @@
 /** Holds derive from the records of plans. A prune must neither end a hold nor bring one back. */
 import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
-import type { PruneReport, PruneRequest } from "../../../graph/history/prune.ts";
+import type { PruneRequest } from "../../../graph/history/prune.ts";
 import type { NodeChange } from "../../../plan/approval/node-changes.ts";
 import { planScope } from "../plan-scope.ts";
 import { planParts, unlessPruned } from "../stored-plan.ts";
@@ -9,16 +9,12 @@ import { type HoldContext, changesOn } from "./planned-changes.ts";
 import { firstUnsent } from "./unsent-changes.ts";
 import type { PlanLookup } from "../../../graph/plans/plan-index.ts";
 
-export interface HeldPruneReport extends PruneReport {
-  /** Ended plans whose changes are still held. They and all later plans were kept. */
-  readonly heldPlans?: string[];
-}
-
-export async function pruneWithHolds(
+/** The holds of ended plans that this prune would otherwise delete. */
+export async function keptHolds(
   context: HoldContext,
-  request: PruneRequest,
-  mode: "prune" | "preview" = "prune",
-): Promise<HeldPruneReport> {
+  request: Pick<PruneRequest, "before" | "actor">,
+  mode: "prune" | "preview",
+): Promise<readonly Hold[]> {
   const { store } = context;
   const index = await store.planIndex();
   const kept: Hold[] = [];
@@ -33,16 +29,11 @@ export async function pruneWithHolds(
       await liftHold(store, view.plan.plan, { actor: request.actor, comment: "later plans have its changes" });
     }
   }
-  const [plansSince] = kept.map((hold) => earliestTime(index, hold)).sort();
-  const report =
-    mode === "preview"
-      ? await store.previewPrune(request.before, plansSince)
-      : await store.prune({ ...request, plansSince });
-  return kept.length === 0 ? report : { ...report, heldPlans: kept.map(({ view }) => view.plan.plan) };
+  return kept;
 }
 
 /** Of the hold and the later plans, whose clock may have been behind. */
-function earliestTime(index: PlanLookup, { since }: Hold): string {
+export function earliestTime(index: PlanLookup, { since }: Hold): string {
   return index.changedAfter(since).reduce((time, { latest }) => (latest.time < time ? latest.time : time), since.time);
 }
 
