@@ -114,7 +114,12 @@ export interface ProcedureActivities {
     request: SubmittedProcedure & { readonly steps: List<PreviewedStep>; readonly follows?: PlanLink | undefined },
   ): Promise<StoredPlan>;
   /** Starts an approved procedure, or continues a stopped one. Its plan is then `applying`. */
-  openProcedure(request: { readonly plan: string; readonly retry?: PlanRetry | undefined }): Promise<StoredPlan>;
+  openProcedure(request: {
+    readonly plan: string;
+    readonly retry?: PlanRetry | undefined;
+    /** Who started a held procedure. */
+    readonly actor?: string | undefined;
+  }): Promise<StoredPlan>;
   /** Records the result of an action, and returns the next one. It also records the end of the plan. */
   advanceProcedure(request: AdvanceRequest): Promise<ProcedureAction>;
   /** Gives a step the approvals of its procedure. Undefined if it needs a person. */

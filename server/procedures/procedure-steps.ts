@@ -20,10 +20,10 @@ export function procedureSteps(context: ServerContext): ProcedureActivities {
       return previewJobs({ plan, request, options }, round, { withBack: true });
     },
     storeProcedure: (request) => storeProcedure(context, request),
-    async openProcedure({ plan, retry }) {
+    async openProcedure({ plan, retry, actor }) {
       const view = await store.plan(plan);
       if (view?.plan.isProcedure !== true) throw new RefusedError(`there is no procedure ${plan}`, []);
-      await openProcedure(store, view, retry);
+      await openProcedure(store, view, retry, actor);
       return planForWorkflow(context, view.plan, { unreachable: 0 });
     },
     advanceProcedure: (request) => advanceProcedure(context, request),

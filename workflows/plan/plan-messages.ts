@@ -228,6 +228,7 @@ async function startHeld(run: PlanRun, args: ApplyArgs): Promise<MessageAnswer> 
   if ((run.window.at ?? 0) > workflowNow())
     return refused("bad-window", `plan ${run.input.plan} is approved only ${windowText(run.window)}`);
   run.waitForDevicesMs = args.waitForDevicesMs ?? run.waitForDevicesMs;
+  run.startedBy = { actor: args.actor, comment: args.comment };
   run.start = "yes";
   return { kind: "accepted", state: PlanState.applying };
 }

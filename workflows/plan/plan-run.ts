@@ -27,6 +27,8 @@ export interface PlanRun extends ShownPlan {
   /** Who has approved and who is still needed. Undefined: one approval is enough. */
   approvals: string | undefined;
   start: "no" | "yes";
+  /** The `plan apply` that started a held plan. */
+  startedBy?: DecisionArgs;
   waitForDevicesMs: number | undefined;
   /** The server has said that calendars exist, so it is asked before a scheduled start. */
   hasCalendars: boolean;
@@ -104,7 +106,7 @@ export async function enter(run: PlanRun, state: PlanState, decision?: DecisionA
   await graph.recordPlanState({
     plan: run.input.plan,
     state,
-    decision,
+    decision: state === PlanState.applying ? run.startedBy : decision,
     revision: run.revision,
     outcomes: run.outcomes,
     reason: run.reason,

@@ -29,7 +29,7 @@ export async function applyProcedure(run: PlanRun, { maxDevices }: ProcedureSour
   const { plan, actor, timing, retry } = run.input;
   // Until it has ended, there is always a step that a cancel can prevent.
   run.unstarted = 1;
-  run.stored = await graph.openProcedure({ plan, retry });
+  run.stored = await graph.openProcedure({ plan, retry, actor: run.startedBy?.actor });
   run.child = workflowId.runProcedure(plan);
   enterRecorded(run, PlanState.applying);
   const end = await awaitEnd(run, { plan, terms: { actor, timing, maxDevices } }).catch(async (error: unknown) => {

@@ -29,7 +29,12 @@ export interface ContinueRefusal {
 export type Continuation = Pick<PlanRetry, "actor" | "back">;
 
 /** Safe to repeat. */
-export function openProcedure(store: GraphStore, view: PlanView, retry: PlanRetry | undefined): Promise<void> {
+export function openProcedure(
+  store: GraphStore,
+  view: PlanView,
+  retry: PlanRetry | undefined,
+  actor?: string,
+): Promise<void> {
   const { plan } = view.plan;
   return progressLock.run(async () => {
     if (lacksApprovals(view, await store.approvals(plan))) throw new RefusedError(`plan ${plan} lacks approvals`, []);
@@ -42,7 +47,7 @@ export function openProcedure(store: GraphStore, view: PlanView, retry: PlanRetr
       await saveProgress(store, plan, { ...continued(run, retry), undoUntil, retry: retry.id });
     }
     const reason = retry && `${retry.back ? "sent back" : "continued"} by ${retry.actor}`;
-    const entry = { actor: retry?.actor, comment: undefined, reason, revision: undefined };
+    const entry = { actor: retry?.actor ?? actor, comment: undefined, reason, revision: undefined };
     await store.recordPlanState({ plan, state: PlanState.applying, ...entry });
   });
 }
