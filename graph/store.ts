@@ -24,7 +24,8 @@ import { type JournalOpening, openJournal, type Journal } from "./journal/journa
 import { type Locks, openLocks } from "./locks/locks.ts";
 import { LossLog } from "./losses/loss-log.ts";
 import { createMutex } from "./mutex.ts";
-import { type StoreReads, createReads } from "./reads.ts";
+import { type PlanHistory, planHistory } from "./plans/plan-history.ts";
+import { type PlanView, type StoreReads, createReads } from "./reads.ts";
 import type { HangWatch } from "./database/hang-watch.ts";
 import { type GraphAvailability, whileOpening } from "./start/graph-availability.ts";
 import { type GraphDatabase, type GraphEvent, openGraphDatabase } from "./start/graph-database.ts";
@@ -93,6 +94,8 @@ export interface GraphStore extends StoreReads, StoreWrites {
   readonly superseded: SupersededLog;
   readonly audit: AuditLog;
   readonly running: RunningHistory;
+  /** The transitions of a plan after record `after`. It may read journal files, so cache the result. */
+  planHistory(view: PlanView, after: number): Promise<PlanHistory>;
   /** Tells a second opener where the API of this owner answers. */
   announce(api: string): Promise<void>;
   /** Invariants that do not hold; none when all is well. */
@@ -262,6 +265,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       superseded,
       audit,
       running,
+      planHistory: (view, after) => planHistory(journal, view, after),
       announce: (api) => claim.announce(api),
       check: () =>
         upkeep.run(async () => [

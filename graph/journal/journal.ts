@@ -11,6 +11,7 @@ import { StoreError } from "../store-error.ts";
 import { type JournalBase, type SegmentsProof, proveSegments } from "./prove-segments.ts";
 import type { JournalEntry, JournalRecord } from "./record.ts";
 import { type ChainPosition, openRecord, sealRecord } from "./record-line.ts";
+import { type SearchTexts, recordsWith } from "./search-segment.ts";
 import { type ChainedSegment, completeLines, listSegments, segmentOf } from "./segment.ts";
 import { breathe, isTurnOver } from "../../runtime/in-turns.ts";
 
@@ -58,6 +59,11 @@ export interface Journal {
   read(from: number): AsyncGenerator<JournalRecord>;
   /** The same from memory; undefined unless record `from` was appended recently. */
   recent(from: number): readonly JournalRecord[] | undefined;
+  /**
+   * The records from `first` to `last` whose line contains all the texts, without those that were dropped. Far cheaper
+   * than `read`: it proves only these lines. It may overlap with `removeDropped`.
+   */
+  search(texts: SearchTexts, first: number, last: number): Promise<readonly JournalRecord[]>;
   /** Digest of record `n`, or undefined when there is none, or no longer. */
   digestOf(n: number): Promise<Digest | undefined>;
   /** The segments that hold records, oldest first. */
@@ -178,6 +184,22 @@ export async function openJournal(options: JournalOptions): Promise<Journal> {
     }
   }
 
+  async function search(texts: SearchTexts, first: number, until: number): Promise<readonly JournalRecord[]> {
+    const isDropped = (n: number): boolean => n <= (base?.prune.body.last ?? 0);
+    const covering = segments.filter(
+      ({ segment }, index) => segment.first <= until && (segments[index + 1]?.segment.first ?? Infinity) > first,
+    );
+    const found: JournalRecord[] = [];
+    for (const { segment } of covering) {
+      const bytes = await files.read(segment.path).catch((error: unknown) => {
+        if (isDropped(segment.first)) return new Uint8Array();
+        throw error;
+      });
+      found.push(...recordsWith(texts, bytes, segment));
+    }
+    return found.filter(({ n }) => n >= first && n <= until && !isDropped(n));
+  }
+
   return {
     opening: { records: last.n, torn: proof.torn },
     get last() {
@@ -193,6 +215,7 @@ export async function openJournal(options: JournalOptions): Promise<Journal> {
     },
     appendAll,
     read,
+    search,
     recent: (from) => ((recent[0]?.n ?? Infinity) <= from ? recent.filter(({ n }) => n >= from) : undefined),
     async digestOf(n) {
       if (n === last.n) return last.digest;
