@@ -32,6 +32,8 @@ export interface TemporalClientOptions extends TemporalSettings {
 const CONNECT_TIMEOUT_MS = 10_000;
 const CALL_TIMEOUT_MS = 60_000;
 const QUERY_TIMEOUT_MS = 2_000;
+/** During an outage, each view of a plan waits this long for its link. */
+const LINK_TIMEOUT_MS = 500;
 /** PENDING_ACTIVITY_STATE_STARTED of Temporal's API: an attempt is under way. */
 const STARTED = 2;
 
@@ -79,6 +81,7 @@ export async function connectTemporal(options: TemporalClientOptions): Promise<T
     planningWorkflows: () =>
       liveness.read(() => within(QUERY_TIMEOUT_MS, () => running(client, scope, PLANNING))).catch(() => []),
     origin: (id) => read(() => origin(handle(id))),
+    runId: async (id) => (await within(LINK_TIMEOUT_MS, () => handle(id).describe()).catch(() => undefined))?.runId,
     cancel: async (id) => {
       await write(() => handle(id).cancel().catch(ignoreClosed));
     },

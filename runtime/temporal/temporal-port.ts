@@ -91,6 +91,8 @@ export interface TemporalPort {
   planningWorkflows(): Promise<readonly string[]>;
   /** Undefined unless the workflow is running. */
   origin(id: string): Promise<RunOrigin | undefined>;
+  /** The id of its newest run. Undefined if there is none, or if Temporal does not reply at once. */
+  runId(id: string): Promise<string | undefined>;
   /** Asks the workflow to end. Does nothing if it is closed or unknown. */
   cancel(id: string): Promise<void>;
   update(request: UpdateRequest): Promise<UpdateAnswer>;

@@ -20,7 +20,9 @@ import { WEAK_TRANSPORTS } from "../../plan/text/device-limits.ts";
 import { staleSummary } from "./staleness/stale-summary.ts";
 import { noteWarnings } from "../../plan/review/header-notes.ts";
 import { type Reason, reasonMessages } from "../../plan/review/reason.ts";
-import { workflowUrl } from "../system/temporal-links.ts";
+import { summaryUrl } from "../system/temporal-links.ts";
+import { workflowId } from "../../contract/workflows.ts";
+import { planRuns } from "./plan-runs.ts";
 import { supersededHoldWarnings } from "./holds/put-warnings.ts";
 import { lapsedExceptionWarnings } from "../calendars/exceptions.ts";
 import { staleHoldWarnings } from "./holds/stale-warnings.ts";
@@ -95,7 +97,8 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     consent,
     commit: commit?.link,
     commitAuthors: commit?.authors,
-    workflowUrl: workflowUrl(context, plan),
+    workflowUrl: await summaryUrl(context, workflowId.planAndApply(plan)),
+    change: { runs: await planRuns(context, view) },
     sections,
     approvals: (await store.approvals(plan)).map(planApproval),
     rejection: planRejection(view),

@@ -79,6 +79,9 @@ test.concurrent("an aborted plan is retried whole under its approval, then rever
   expect(retried).toMatchObject({ code: 0, err: expect.stringContaining("all its devices") });
   expect(retried.out).toMatch(/warning: .*link will flap/u);
   expect([mtuOn(a1), mtuOn(a2), await syncOf("a2")]).toEqual(["9000", "9000", "in-sync"]);
+  expect((await tenure("plan", "show", plan.plan)).out).toMatch(
+    /Runs:\n {2}Started by bob, .*: aborted\n.*out of memory.*\n.*apply%2Fp-\w+\n {2}Retried by bob, .*: applied\n.*%2Fretry-/u,
+  );
 
   const inverse = await planCommand("revert", plan.plan);
   expect(inverse).toMatchObject({ state: "waiting", follows: plan.plan, followsAs: "revert" });
@@ -86,6 +89,15 @@ test.concurrent("an aborted plan is retried whole under its approval, then rever
   expect([mtuOn(a1), mtuOn(a2)]).toEqual([undefined, undefined]);
   expect(await site.refusal(site.service("a"))).toMatchObject({ code: "unknown-service" });
   expect((await tenure("plan", "revert", plan.plan)).out).toContain("nothing of that plan is left");
+});
+
+test.concurrent("the run of a held plan names the user who started it", async () => {
+  await site.imported(["held1"]);
+  const plan = await site.put(jumbo("held", ["held1"]));
+  await approve(plan, "--hold");
+  await runInProcess(["plan", "apply", plan.plan], { TENURE_HOME: site.folder, TENURE_ACTOR: "cat" });
+  const { change } = await planCommand("show", plan.plan);
+  expect(change?.runs).toMatchObject([{ actor: "cat", isRetry: false, state: "applied" }]);
 });
 
 test.concurrent("a partial plan is retried by device, and refreshed for one that changed", async () => {

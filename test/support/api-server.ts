@@ -59,6 +59,9 @@ export class PlayedTemporal implements TemporalPort {
   origin(): Promise<RunOrigin | undefined> {
     return Promise.resolve(undefined);
   }
+  runId(): Promise<string | undefined> {
+    return Promise.resolve(undefined);
+  }
   cancel(): Promise<void> {
     return Promise.resolve();
   }

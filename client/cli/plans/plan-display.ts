@@ -13,6 +13,7 @@ import { namesText } from "../../../plan/text/value-text.ts";
 import { packageVersion } from "../../../runtime/package-version.ts";
 import type { PlanDocuments, SavedPlan } from "./plan-file.ts";
 import { approveLines, canApprove, createdText, nextLines, stateLines, verdictLines } from "./plan-text.ts";
+import { runLines } from "./run-lines.ts";
 import { shownTitle } from "../../../contract/attribution.ts";
 import { briefReview } from "../../../plan/review/brief/brief-review.ts";
 import { splitCautions } from "../../../plan/text/device-limits.ts";
@@ -68,7 +69,7 @@ export function planDisplay(plan: PlanDetail, documents: PlanDocuments, extent: 
   return {
     ...head,
     review: withWarnings({ ...review, terms }, cautions.warnings),
-    outcomes: verdictLines(extent.full ? { ...plan, staleSummary: undefined } : plan),
+    outcomes: [...verdictLines(extent.full ? { ...plan, staleSummary: undefined } : plan), ...runLines(plan, extent)],
     next: nextLines(plan),
   };
 }

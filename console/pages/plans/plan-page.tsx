@@ -17,6 +17,7 @@ import { PlanButtons, usePlanActions } from "./plan-actions.tsx";
 import { shownState } from "./plan-labels.ts";
 import { ProcedureSteps } from "./procedure-steps.tsx";
 import { Progress } from "./progress.tsx";
+import { Runs } from "./runs.tsx";
 import { shownTitle } from "../../../contract/attribution.ts";
 import { People } from "../../components/people.tsx";
 
@@ -73,6 +74,7 @@ function Plan({ plan }: { readonly plan: PlanDetail }): ReactNode {
           {plan.isProcedure !== true && (plan.state === "applying" || plan.outcomes.length > 0) && (
             <Progress plan={plan} />
           )}
+          <Runs plan={plan} />
           <Card title="Changes" tools={tools}>
             <Loaded query={review}>
               {(page) => (

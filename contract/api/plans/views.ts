@@ -3,7 +3,7 @@ import { TEST_STEPS, type TestReport } from "../../../plan/device-test/report.ts
 import { writeRules } from "../../../plan/device/profile/write-rules.ts";
 import { PLAN_DIRECTIONS } from "../../../plan/documents/header-schema.ts";
 import { DEVICE_PHASES } from "../../messages.ts";
-import { DEVICE_OUTCOME_KINDS, type DeviceOutcome, PlanState } from "../../plan-state.ts";
+import { DEVICE_OUTCOME_KINDS, type DeviceOutcome } from "../../plan-state.ts";
 import { diagnostic, pageShape, retriedStep, strings } from "../common.ts";
 import { type Output, schemaOf } from "../schema.ts";
 import { decisionSource } from "../identity/views.ts";
@@ -12,10 +12,10 @@ import { consentReason } from "../../../plan/documents/team-consent.ts";
 import { commitLink, attribution } from "../ci/commits.ts";
 import { reasonFacts, reasonList } from "../reasons.ts";
 import { stateReportSchema } from "../../../plan/state/state-schema.ts";
+import { planRun, planState as state } from "./plan-run.ts";
 import { procedureStatus } from "./procedure-status.ts";
 
 const text = z.string().optional();
-const state = z.enum(PlanState).meta({ id: "PlanState" });
 export const outcomeKind = z.enum(DEVICE_OUTCOME_KINDS).meta({ id: "OutcomeKind" });
 
 export const planSummary = z
@@ -178,7 +178,7 @@ export const planDetail = planSummary
     consent: z.array(consent).optional(),
     staleSummary: strings.optional().describe("Why the plan is stale, once for each cause."),
     commitAuthors: strings.optional().describe("They count as authors of the plan."),
-    workflowUrl: text.describe("Its page in Temporal's UI."),
+    workflowUrl: text.describe("Its summary in Temporal's UI."),
     sections: z.record(z.string(), z.string()).describe("Section digests by device name."),
     approvals: z.array(planApproval),
     rejection: z.object({ actor: z.string(), time: z.string(), ...decisionSource }).optional(),
@@ -188,6 +188,7 @@ export const planDetail = planSummary
     exceptions: z.array(z.object({ calendar: z.string(), message: z.string() })).optional(),
     lateDevices: strings.optional().describe("Of a partial plan: the devices that get its change by themselves."),
     procedure: procedureStatus.optional(),
+    change: z.object({ runs: z.array(planRun).describe("Oldest first.") }).optional(),
     next: z.array(nextCommand).optional().describe("Commands that continue a failed or stale plan."),
   })
   .meta({ id: "PlanDetail" });

@@ -128,13 +128,19 @@ describePeer("console", missingChromium, () => {
     await expectState("partial");
     await expectText(card("Devices"), /leaf2\s+not applied[^]*line card is offline[^]*leaf1\s+applied/u);
     await expectAccessible("partial");
-    expect(await link("Open in Temporal").getAttribute("href")).toBe(
-      `${site.temporal.uiUrl}/namespaces/default/workflows/plan%2F${plan}`,
-    );
+    const workflows = `${site.temporal.uiUrl}/namespaces/default/workflows`;
+    await expect
+      .poll(() => link("Open in Temporal").getAttribute("href"))
+      .toMatch(new RegExp(`^${workflows}/plan%2F${plan}/[^/]+/user-metadata$`, "u"));
     failing.setFaults([]);
     await button("Retry failed devices").click();
     await expectState("applied");
     expect(mtuOn(failing)).toBe("9000");
+    await expectText(
+      card("Runs"),
+      /Started by approver1[^]*partial[^]*card is offline[^]*Retried by approver1[^]*applied/u,
+    );
+    expect(await link("Steps and attempts").first().getAttribute("href")).toBe(`${workflows}/rollout%2F${plan}`);
   });
 
   test("drift is enforced or accepted, and markup in a description stays text", async () => {
@@ -325,6 +331,7 @@ describePeer("console", missingChromium, () => {
     await alert.getByRole("link").click();
     await button("Go back").click();
     await expectState("aborted");
+    await expectText(card("Runs"), /Started by approver1[^]*partial[^]*Continued by approver1[^]*aborted/u);
     expect([historyOf(first), writesTo(second)]).toEqual([["drained -", "- -"], []]);
   });
 
