@@ -11,6 +11,7 @@ import { readsLiterals } from "../../server/identity/scopes/literal-access.ts";
 import { exportSecrets } from "../../server/secrets/export-secrets.ts";
 import { auditBeforeReply } from "../identity/audit-requests.ts";
 import { callerOf } from "../identity/caller.ts";
+import { refuseUnknownDocument } from "../http/newer-kinds.ts";
 import { route } from "../http/route.ts";
 import { shownDocument } from "../../server/history/shown-document.ts";
 import { redactedBlame, redactedHistory } from "../../server/agents/redact-nodes.ts";
@@ -46,7 +47,11 @@ export function addHistoryRoutes(app: FastifyInstance, context: RequestContext, 
   route(app, "GET /v1/diff", async ({ query, request }) =>
     diffRevisions(context, query, await readsLiterals(store, callerOf(request))),
   );
-  route(app, "GET /v1/documents/:digest", ({ params }) => shownDocument(context, params.digest));
+  route(app, "GET /v1/documents/:digest", async ({ params: { digest }, request }) => {
+    const text = await shownDocument(context, digest);
+    await refuseUnknownDocument(store, { digest, text }, request);
+    return text;
+  });
   route(app, "GET /v1/check", async () => ({ findings: await store.check() }));
   route(app, "POST /v1/history/prune", ({ body, actor }) => maintenance.prune(body, actor));
   route(app, "POST /v1/backups", ({ body }) => maintenance.backup(body.folder));

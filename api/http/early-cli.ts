@@ -55,7 +55,7 @@ export function withPlanReader(
   assumed: EarlierCli | undefined,
 ): unknown {
   const formatOf = PLANNING_ROUTES[endpoint];
-  if (formatOf === undefined || !isUnnamedCli(headers)) return validated;
+  if (formatOf === undefined || !isUnnamed(headers) || AGENT_HEADER in headers) return validated;
   const body = validated as PlanningBody;
   const hasLaterField = body.repair !== undefined || body.unmatchedLines !== undefined;
   if (hasLaterField) return body;
@@ -64,13 +64,13 @@ export function withPlanReader(
   return { ...body, earlyFormat };
 }
 
-/** A CLI before 0.22.0 shows a procedure as a plan without changes. */
-export function isCliWithoutProcedures(headers: IncomingHttpHeaders): boolean {
-  const minor = /^tenure\/0\.(\d+)\./u.exec(headers["user-agent"] ?? "")?.[1];
-  return minor === undefined ? isUnnamedCli(headers) : Number(minor) < 22;
+/** Whether the request is from a CLI, or its MCP server, of a release before 0.`minor`. `minor` is at least 12. */
+export function isCliBefore(minor: number, headers: IncomingHttpHeaders): boolean {
+  const named = /^tenure\/0\.(\d+)\./u.exec(headers["user-agent"] ?? "")?.[1];
+  return named === undefined ? isUnnamed(headers) : Number(named) < minor;
 }
 
 /** Later CLIs, browsers, curl and the common HTTP libraries send `User-Agent`. */
-function isUnnamedCli(headers: IncomingHttpHeaders): boolean {
-  return ACTOR_HEADER in headers && !["user-agent", "accept", AGENT_HEADER].some((name) => name in headers);
+function isUnnamed(headers: IncomingHttpHeaders): boolean {
+  return ACTOR_HEADER in headers && !["user-agent", "accept"].some((name) => name in headers);
 }

@@ -13,8 +13,7 @@ import { planListOrders, reviewPage } from "../../server/plans/plan-review.ts";
 import { plannedObservation, renderDrift, renderPlan } from "../../server/plans/render-plan.ts";
 import { startDriftPlan } from "../../server/plans/start-plan.ts";
 import type { RequestContext } from "../../server/request-context.ts";
-import { conflict } from "../../server/request-error.ts";
-import { isCliWithoutProcedures } from "../http/early-cli.ts";
+import { refuseUnknownPlan } from "../http/newer-kinds.ts";
 import { route } from "../http/route.ts";
 import { isUser } from "../../server/identity/caller.ts";
 import { callerOf, requestSource } from "../identity/caller.ts";
@@ -47,7 +46,10 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext, ci:
     progressOf(context, await watchPlan(context, params.plan, query)),
   );
   route(app, "GET /v1/plans/:plan/list-orders", ({ params }) => planListOrders(context, params.plan));
-  route(app, "GET /v1/plans/:plan/review", ({ params, query }) => reviewPage(context, params.plan, query));
+  route(app, "GET /v1/plans/:plan/review", async ({ params, query, request }) => {
+    await refuseUnknownPlan(store, params.plan, request);
+    return reviewPage(context, params.plan, query);
+  });
   route(app, "GET /v1/plans/:plan/as/:form", ({ params }) => renderPlan(context, params.plan, params.form));
   route(app, "GET /v1/devices/:device/drift/:digest/commands", ({ params }) =>
     renderDrift(context, params.device, params.digest),
@@ -63,21 +65,18 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext, ci:
     request.audit = { detail: `direction: ${back ? "back" : "forward"}` };
     return continueProcedure(context, params.plan, { actor, back }, body.step);
   });
-  route(app, "POST /v1/plans/:plan/refresh", ({ params, body, actor, request }) =>
-    refreshPlan(context, params.plan, body, { actor, caller: callerOf(request) }),
-  );
-  route(app, "POST /v1/plans/:plan/revert", ({ params, body, actor, request }) =>
-    revertPlan(context, params.plan, body, { actor, caller: callerOf(request) }),
-  );
+  route(app, "POST /v1/plans/:plan/refresh", async ({ params, body, actor, request }) => {
+    await refuseUnknownPlan(store, params.plan, request);
+    return refreshPlan(context, params.plan, body, { actor, caller: callerOf(request) });
+  });
+  route(app, "POST /v1/plans/:plan/revert", async ({ params, body, actor, request }) => {
+    await refuseUnknownPlan(store, params.plan, request);
+    return revertPlan(context, params.plan, body, { actor, caller: callerOf(request) });
+  });
   route(app, "POST /v1/plans/:plan/retry", ({ params, body, actor }) => retryPlan(context, params.plan, body, actor));
 
   route(app, "POST /v1/plans/:plan/approve", async ({ params, body, actor, request }) => {
-    if (isCliWithoutProcedures(request.headers) && (await findPlan(store, params.plan)).plan.isProcedure)
-      throw conflict(
-        "wrong-state",
-        `plan ${params.plan} is a procedure, and this release of the CLI cannot show its steps`,
-        "upgrade the CLI, or approve it in the console",
-      );
+    await refuseUnknownPlan(store, params.plan, request);
     const approval = await inStatedWindow(store, await ci.jobs(), params.plan, body);
     return approvePlan(context, params.plan, approval, { approver: actor, ...source(request) });
   });

@@ -1,7 +1,8 @@
-/** The writing commands of released CLIs against this server. The tests of one release run in order. */
+/** The commands of released CLIs against this server. The tests of one release run in order. */
 import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { DOCUMENT_KINDS } from "../../plan/review/services/document-label.ts";
 import { FAMILIES } from "../../resources/families.ts";
 import { readApiAccess } from "../../runtime/api/api-access.ts";
 import { packageRoot } from "../../runtime/package-root.ts";
@@ -10,9 +11,48 @@ import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
 import { commandLine, linesService } from "../support/cli/lab.ts";
 import { startMockForge } from "../support/forge/mock-forge.ts";
 import { checkOut } from "../support/forge/workflow-job.ts";
-import { LOGIN, interfaceXml, mtuOn, mtuPath, mtuService, startSite } from "../support/pipeline-site.ts";
+import {
+  LOGIN,
+  exampleModules,
+  interfaceXml,
+  mtuOn,
+  mtuPath,
+  mtuService,
+  startSite,
+} from "../support/pipeline-site.ts";
 import { temporaryFolder } from "./fixture.ts";
 import { COMMITS, buildCli, lacksHistory } from "./released-cli.ts";
+
+/** One document of each stored kind but the vendor document, and services of the later kinds. */
+const NEWER_DOCUMENTS = `{ kind: calendar, name: always, devices: [r2], zone: Europe/Berlin, windows: [{ days: [mon, fri], from: "00:00", for: 7d }] }
+---
+{ kind: pool, name: vlans, range: { from: 100, to: 199 } }
+---
+{ kind: compliance, name: own-mtu, devices: [r2], path: "${mtuPath()}", unique: true, shared: "[1500, 9000]" }
+---
+{ kind: Native, name: native, targets: [r2], spec: { subtrees: [{ path: "/interfaces/interface[name=eth0]/enabled", value: false }] } }
+`;
+
+/** A Native resource needs a model family. */
+const IETF_MODULE = {
+  name: "ietf-system.yang",
+  text: 'module ietf-system { namespace "urn:tenure:test:system"; prefix sys; container system { leaf note { type string; } } }',
+};
+
+const PROCEDURE = {
+  kind: "procedure",
+  name: "drain",
+  each: "r2",
+  checkEach: false,
+  steps: [{ name: "drain", set: { path: mtuPath("eth1"), value: 1300 } }, { revert: "drain" }],
+};
+
+const READING_COMMANDS = [
+  ...["status", "device list", "device show r2", "device show edge", "show r2", "blame r2", "drift r2", "history"],
+  ...["service list", "service show native", "definition list", "definition show calendar.always"],
+  ...["definition show compliance.own-mtu", "pool list", "pool show vlans", "plan list", "coverage", "compliance"],
+  ...["audit", "watch status", "source list", "site list", "webhook list", "user list", "whoami", "check"],
+];
 
 describe.skipIf(lacksHistory).each(Object.keys(COMMITS))("the CLI of %s", (release) => {
   const isEarly = release === "0.4.0";
@@ -203,6 +243,58 @@ describe.skipIf(lacksHistory).each(Object.keys(COMMITS))("the CLI of %s", (relea
     } else {
       expect((await applied("service put ./lines/ntp.yaml")).text).toContain("ntp server 192.0.2.9");
     }
+  });
+
+  describe("on data with every newer kind", () => {
+    const refusalOf = (plan: string) => ({
+      code: 1,
+      out: "",
+      err: expect.stringContaining(`plan ${plan} is a procedure, and this release of the CLI cannot show its steps`),
+    });
+    const newProcedure = () => current.plan(`plan create --procedure ${join(folder, "drain.yaml")}`);
+    let documents, finished;
+
+    beforeAll(async () => {
+      await site.imported(["r2"], { modules: [...exampleModules(), IETF_MODULE] });
+      write("newer.yaml", NEWER_DOCUMENTS);
+      write("drain.yaml", JSON.stringify(PROCEDURE));
+      documents = await current.plan(`service put ${join(folder, "newer.yaml")}`);
+      await current.ok(`plan approve ${documents.plan} --digest ${documents.digest}`);
+      finished = await newProcedure();
+      await current.ok(`plan approve ${finished.plan} --digest ${finished.digest}`);
+    });
+
+    test("lists every stored document", async () => {
+      const stored = await site.api.get("/definitions");
+      const kinds = new Set([...stored.map(({ kind }) => kind), "providerConfig"]);
+      expect(kinds).toEqual(new Set(DOCUMENT_KINDS));
+      const listed = await ok("definition list");
+      for (const { name } of stored) expect(listed).toContain(name);
+    });
+
+    test.each(READING_COMMANDS)("runs %s", async (line) => {
+      const { code, out, err } = await run(line);
+      expect(out + err).not.toMatch(/undefined|NaN|\[object |cannot use the server's reply/u);
+      expect([0, 3], out + err).toContain(code);
+    });
+
+    test("shows the plans that put a calendar and that ran a step", async () => {
+      expect(await ok(`plan show ${documents.plan}`)).toContain("kind: calendar");
+      const { procedure } = await site.plan(finished.plan);
+      expect(await ok(`plan show ${procedure.steps[0].plan}`)).toContain("1300");
+    });
+
+    test("is refused a procedure in every form, and makes no plan from one", async () => {
+      const { plan, digest } = await newProcedure();
+      const plans = await site.api.get("/plan-count");
+      for (const flags of ["", " --as markdown", " --as json", " --out ./saved.plan"])
+        expect(await run(`plan show ${plan}${flags}`)).toMatchObject(refusalOf(plan));
+      expect(await run(`plan approve ${plan} --digest ${digest}`)).toMatchObject(refusalOf(plan));
+      expect(await run(`plan refresh ${plan}`)).toMatchObject(refusalOf(plan));
+      expect(await run(`plan revert ${finished.plan}`)).toMatchObject(refusalOf(finished.plan));
+      expect(await site.api.get("/plan-count")).toEqual(plans);
+      await ok(`plan withdraw ${plan} --comment later`);
+    });
   });
 
   test(`with api.earlierCli, ${isEarly ? "an edit of a CLI device is refused too" : "its plans are complete"}`, async () => {
