@@ -1,26 +1,20 @@
 /** Kinds and references find effects independently, so two of them may state one fact. */
 import { grouped } from "../../model/grouped.ts";
 import type { Effect } from "./find-effects.ts";
-
-const STILL_USED = /^(.* is removed), but is still used by /u;
+import { factKey } from "./statements.ts";
 
 /**
- * One effect for each message, with the paths of all. "VLAN 10 is removed" also gives way to
- * "VLAN 10 is removed, but is still used by interface Ethernet1". An effect and the one that it `implies` are one.
+ * One effect for each message, with the paths of all. An effect also gives way to a fuller one with the same fact: the
+ * removal of an interface to that of its LAG, and any removal to one that names the remaining users.
  */
 export function distinctEffects(effects: readonly Effect[]): readonly Effect[] {
-  const fuller = new Map<string, Effect>();
-  for (const effect of effects) {
-    const removal = STILL_USED.exec(effect.message)?.[1];
-    if (removal !== undefined) fuller.set(removal, effect);
-  }
-  for (const effect of effects) {
-    if (effect.implies === undefined) continue;
-    const stated = fuller.get(effect.implies) ?? effect;
-    fuller.set(effect.implies, stated).set(effect.message, stated);
-  }
+  const ofLags = effects.filter(({ kind }) => kind === "LAG");
+  const broken = effects.filter(({ isBrokenReference }) => isBrokenReference);
+  const fullest = new Map([...ofLags, ...broken].flatMap((each) => (each.fact ? [[factKey(each.fact), each]] : [])));
   const merged = effects.map((effect) => {
-    const { kind, message, isBrokenReference } = fuller.get(effect.message.replace(", which is in use,", "")) ?? effect;
+    // Each broken reference names its own users.
+    const fuller = effect.fact && !effect.isBrokenReference ? fullest.get(factKey(effect.fact)) : undefined;
+    const { kind, message, isBrokenReference } = fuller ?? effect;
     return { kind, message, paths: effect.paths, ...(isBrokenReference && { isBrokenReference }) };
   });
   return [...grouped(merged, ({ message }) => message).values()].flatMap(([first, ...rest]) =>

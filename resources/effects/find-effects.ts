@@ -21,6 +21,7 @@ import { lostSubnets, usersText } from "./lost-subnets.ts";
 import { missingActionEffects } from "./missing-actions.ts";
 import { changedFilterPaths, filterEffects, foreignRouteEffects, newPeerEffects } from "./route-filters.ts";
 import { attachmentEffects, removalEffects, specEffects } from "./spec-effects.ts";
+import { type Statement, asStatement, removal } from "./statements.ts";
 import { labelOf, when } from "./wording.ts";
 import { activeInterfaces, interruptedVnis, localBridgeWarnings } from "./fabric-effects.ts";
 import { listed } from "../spec-differences.ts";
@@ -28,13 +29,10 @@ import { NATIVE } from "../kinds/native.ts";
 import { changesOutsideBridges } from "./own-changes.ts";
 import { featureEffects } from "./feature-effects.ts";
 
-export interface Effect {
+export interface Effect extends Statement {
   readonly kind: string;
-  readonly message: string;
   /** The changes at, above or below these paths cause it. None if it affects nothing that existed. */
   readonly paths: readonly InstancePath[];
-  /** The message of another kind for the same fact. */
-  readonly implies?: string;
   /** Something uses an object that is missing after the change. */
   readonly isBrokenReference?: true;
 }
@@ -134,7 +132,8 @@ function objectSentences(change: ConfigChange, kind: KindName, pair: Pair<SpecOf
       before.spec && "net" in before.spec && !after.spec
         ? `, and may lose its adjacencies on ${listed(activeInterfaces(before.spec))}`
         : "";
-    return causedBy(when(isChanged, `${label} changes${risk}`), () => (changed.length > 0 ? changed : differences()));
+    const statement: Statement = { message: `${label} changes${risk}`, fact: { code: "changed", subject: label } };
+    return causedBy(when(isChanged, statement), () => (changed.length > 0 ? changed : differences()));
   }
   const vlanPaths = (before.vlanPaths ?? []).filter((path) => change.changesAt(path));
   return [
@@ -150,9 +149,8 @@ function objectSentences(change: ConfigChange, kind: KindName, pair: Pair<SpecOf
 
 /** A LAG is removed together with the interface of its name. */
 function removalSentences(kind: KindName, { label, object, differences }: Pair<SpecOf<KindName>>): Sentence[] {
-  const sentences = causedBy(removalEffects(kind, label, object.spec), differences);
-  const [implies] = kind === "LAG" ? removalEffects("Interface", labelOf("Interface", object), undefined) : [];
-  return implies === undefined ? sentences : sentences.map((sentence) => ({ ...sentence, implies }));
+  if (kind === "LAG") return causedBy([removal(labelOf("Interface", object), removal(label).message)], differences);
+  return causedBy(removalEffects(kind, label, object.spec), differences);
 }
 
 /** A session may be reset, or an interface lose traffic, if one of these changes. */
@@ -203,14 +201,15 @@ function filterSentences(change: ConfigChange, kind: FilterKind): Sentence[] {
     const otherUses = [...old, ...(kind === "ACL" ? now : [])].filter(
       (path) => change.changesAt(path) && !(known.has(name) && isMet(path)) && !(isUsed && endsWithPeer(path)),
     );
-    const unused = `${label} ${after === undefined ? "is removed" : "is no longer in use"}`;
+    const inUse = `${label}, which ${mayBeUsed ? "may be" : "is"} in use, ${outcome}`;
+    const unused = after === undefined ? removal(label) : `${label} is no longer in use`;
     return [
       // An attachment can move without a change to its own node, when the entry around it names another interface.
       ...attachments.map((each) =>
         each.paths.some((path) => change.changesAt(path)) ? each : { ...each, paths: differences() },
       ),
       ...causedBy(
-        when(changed.length > 0, `${label}, which ${mayBeUsed ? "may be" : "is"} in use, ${outcome}`),
+        when(changed.length > 0, after === undefined && !mayBeUsed ? removal(label, inUse) : inUse),
         () => changed,
       ),
       ...missingActionEffects(change, kind, { before, after, isInUse: changed.length > 0 }),
@@ -259,9 +258,9 @@ function permitsAll(acl: AclSpec | undefined): boolean {
   return (decisive?.action ?? acl?.otherwise) === "permit";
 }
 
-function causedBy(messages: readonly string[], pathsOf: () => readonly InstancePath[]): Sentence[] {
+function causedBy(messages: readonly (string | Statement)[], pathsOf: () => readonly InstancePath[]): Sentence[] {
   const paths = messages.length === 0 ? [] : pathsOf();
-  return messages.map((message) => ({ message, paths }));
+  return messages.map((message) => ({ ...asStatement(message), paths }));
 }
 
 function pairsOf<Kind extends KindName>(change: ConfigChange, kind: Kind): Pair<SpecOf<Kind>>[] {

@@ -6,11 +6,12 @@ import { allOf } from "../kinds/fields.ts";
 import type { OspfSpec, RouteSpec } from "../kinds/routing.ts";
 import type { DeviceObject, KindName, SpecOf } from "./config-change.ts";
 import { interfaceEffects } from "./interface-effects.ts";
+import { type Statement, lostMember, removal } from "./statements.ts";
 import { IP_NAMES, missing, replaced, shutdown, when } from "./wording.ts";
 import { evpnEffects, isisEffects, lostAdjacencies, lostVni, targetEffects } from "./fabric-effects.ts";
 import { nameList } from "../mapping/whole-objects.ts";
 
-type Compare<Spec> = (before: Spec, after: Spec, label: string) => readonly string[];
+type Compare<Spec> = (before: Spec, after: Spec, label: string) => readonly (string | Statement)[];
 
 const SPEC_EFFECTS: { readonly [Kind in KindName]?: Compare<SpecOf<Kind>> } = {
   VRF: targetEffects,
@@ -34,7 +35,7 @@ const SPEC_EFFECTS: { readonly [Kind in KindName]?: Compare<SpecOf<Kind>> } = {
     ...replaced(label, "allowed AS numbers", before.allowedAs?.join(", "), after.allowedAs?.join(", ")),
   ],
   LAG: (before, after, label) => [
-    ...missing(before.members, after.members).map((member) => `${label} loses member ${member}`),
+    ...missing(before.members, after.members).map((member) => lostMember(label, member)),
     ...replaced(label, "LACP mode", before.lacp, after.lacp),
     ...when((after.minLinks ?? 1) > (before.minLinks ?? 1), `${label} now needs ${String(after.minLinks)} links`),
   ],
@@ -79,7 +80,7 @@ export function specEffects<Kind extends KindName>(
   label: string,
   before: SpecOf<Kind>,
   after: SpecOf<Kind>,
-): readonly string[] {
+): readonly (string | Statement)[] {
   return SPEC_EFFECTS[kind]?.(before, after, label) ?? [];
 }
 
@@ -92,10 +93,14 @@ function serverEffects(before: Servers, after: Servers, label: string): string[]
   return missing(old, now).map((address) => `${label} no longer uses server ${address}`);
 }
 
-export function removalEffects(kind: KindName, label: string, spec: SpecOf<KindName> | undefined): readonly string[] {
+export function removalEffects(
+  kind: KindName,
+  label: string,
+  spec: SpecOf<KindName> | undefined,
+): readonly (string | Statement)[] {
   if (spec !== undefined && "vni" in spec) return [lostVni(spec)];
-  if (spec !== undefined && "net" in spec) return [`${label} is removed`, ...lostAdjacencies(spec)];
-  if (spec === undefined || !("servers" in spec)) return [`${label} is removed`];
+  if (spec !== undefined && "net" in spec) return [removal(label), ...lostAdjacencies(spec)];
+  if (spec === undefined || !("servers" in spec)) return [removal(label)];
   return specEffects(kind, label, spec, {
     ...spec,
     servers: [],

@@ -30,7 +30,7 @@ export function labelOf(kind: KindName, { name, vrf }: StatusSubject): string {
 
 export const IP_NAMES = { ipv4: "IPv4", ipv6: "IPv6", evpn: "EVPN", vpnv4: "VPNv4", vpnv6: "VPNv6" } as const;
 
-export function when(condition: boolean, sentence: string): string[] {
+export function when<Sentence = string>(condition: boolean, sentence: Sentence): Sentence[] {
   return condition ? [sentence] : [];
 }
 

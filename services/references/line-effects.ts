@@ -19,7 +19,8 @@ import { type RoleMatch, matchedLines } from "../../plan/cli/roles/role-index.ts
 import type { Role } from "../../plan/device/profile/cli-roles.ts";
 import type { Effect } from "../../resources/effects/find-effects.ts";
 import { vlanEffects } from "../../resources/effects/interface-effects.ts";
-import { missing, replaced, shutdown, when } from "../../resources/effects/wording.ts";
+import { type Statement, asStatement, factKey, lostMember, removal } from "../../resources/effects/statements.ts";
+import { labelOf, missing, replaced, shutdown, when } from "../../resources/effects/wording.ts";
 import { ALL_VLANS } from "../../resources/kinds/interface.ts";
 
 export function lineEffects(change: NetworkChange): readonly Effect[] {
@@ -39,26 +40,34 @@ export function lineEffects(change: NetworkChange): readonly Effect[] {
  * such as voice VLANs and trunk groups. A warning that no changed node causes stays.
  */
 export function besideLineEffects(ofKinds: readonly Effect[], ofLines: readonly Effect[]): readonly Effect[] {
-  const known = new Set(ofLines.map(({ message }) => message));
-  return ofKinds.filter(({ kind, message, paths }) => {
+  const identity = ({ fact, message }: Effect): string => (fact === undefined ? message : factKey(fact));
+  // `distinctEffects` merges the removals, and keeps the fuller one.
+  const known = new Set(ofLines.filter(({ fact }) => fact?.code !== "removed").map(identity));
+  return ofKinds.filter((effect) => {
+    const { kind, fact, paths } = effect;
     if (kind === "Interface" || kind === "VLAN") return paths.length === 0;
     // SNMP has no spec while all its communities have an ACL, so its first contact or location looks like any change.
-    if (message === "SNMP changes") return paths.flat().some(({ name }) => name === "snmp-server-community");
-    return !known.has(message.replace(/^LAG /u, ""));
+    if (kind === "SNMP" && fact?.code === "changed")
+      return paths.flat().some(({ name }) => name === "snmp-server-community");
+    return !known.has(identity(effect));
   });
 }
 
-function effects(kind: Effect["kind"], messages: readonly string[], lines: readonly PlacedLine[]): readonly Effect[] {
-  return messages.map((message) => ({ kind, message, paths: lines.map(pathOf) }));
+function effects(
+  kind: Effect["kind"],
+  messages: readonly (string | Statement)[],
+  lines: readonly PlacedLine[],
+): readonly Effect[] {
+  return messages.map((message) => ({ kind, ...asStatement(message), paths: lines.map(pathOf) }));
 }
 
 /** `regrouped` has the changed trunk groups of VLANs, which affect trunks whose own lines stay. */
 function portEffects(change: NetworkChange, port: Block, regrouped: readonly PlacedLine[]): readonly Effect[] {
   const { name } = port;
   const next = change.after.ports.get(name);
-  if (next === undefined) return effects("Interface", [`interface ${name} is removed`], [port.line]);
+  if (next === undefined) return effects("Interface", [removal(labelOf("Interface", { name }))], [port.line]);
   if (next.line.node === port.line.node && regrouped.length === 0) return [];
-  const by = (role: Role, messages: readonly string[]): readonly Effect[] =>
+  const by = (role: Role, messages: readonly (string | Statement)[]): readonly Effect[] =>
     effects("Interface", messages, change.changedInPort(name, role));
   const lost = (role: Role, text: (match: RoleMatch) => string): readonly Effect[] =>
     by(role, missing(port.all(role).map(text), next.all(role).map(text)));
@@ -67,7 +76,7 @@ function portEffects(change: NetworkChange, port: Block, regrouped: readonly Pla
     ...by("shutdown", stateMessages(change.before, port, next)),
     ...by("vrf", port.has("address") ? replaced(name, "VRF", vrfOf(port), vrfOf(next)) : []),
     ...lost("address", (match) => `${name} loses address ${prefixOf(match) ?? match.value}`),
-    ...lost("member", ({ value }) => `${bundleName(change.before, value)} loses member ${name}`),
+    ...by("member", leavingStatements(change.before, port, next)),
     ...by("member", joiningMessages(change, port, next)),
     ...lost("vni", ({ value, groups: { vni = "" } }) => `VLAN ${value} loses VNI ${vni}`),
     ...(switching.length === 0 ? [] : effects("Interface", switchingMessages(change, port, next), switching)),
@@ -80,6 +89,12 @@ function findBundle({ ports }: Network, id: string): Block | undefined {
 
 function bundleName(network: Network, id: string): string {
   return findBundle(network, id)?.name ?? `bundle ${id}`;
+}
+
+function leavingStatements(before: Network, port: Block, next: Block): readonly Statement[] {
+  const bundles = (each: Block): readonly string[] => each.all("member").map(({ value }) => bundleName(before, value));
+  const left = missing(bundles(port), bundles(next));
+  return left.map((name) => lostMember(labelOf("LAG", { name }), port.name, name));
 }
 
 /** A new member carries only the VLANs of its bundle, even if its own lines allow more. */
@@ -138,7 +153,7 @@ function vlansOf(network: Network, port: Block): readonly number[] {
 function vlanStateEffects({ after }: NetworkChange, vlan: Block): readonly Effect[] {
   const name = `VLAN ${vlan.name}`;
   const next = after.vlans.get(vlan.name);
-  if (next === undefined) return effects("VLAN", [`${name} is removed`], [vlan.line]);
+  if (next === undefined) return effects("VLAN", [removal(name)], [vlan.line]);
   const lines = matchedLines([...vlan.all("shutdown"), ...next.all("shutdown")]);
   return effects("VLAN", shutdown(name, !vlan.has("shutdown"), !next.has("shutdown")), lines);
 }

@@ -6,6 +6,7 @@ import { missingTargets } from "../../plan/cli/references.ts";
 import type { Roles } from "../../plan/device/profile/cli-roles.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 import type { Effect } from "../../resources/effects/find-effects.ts";
+import { removalWhileUsed } from "../../resources/effects/statements.ts";
 import { MAX_USERS, type ReferenceContext, withServices } from "./reference-effects.ts";
 
 /** A name such as `interface > ip dhcp snooping trust` stands for that line in any block of the kind. */
@@ -28,7 +29,7 @@ export function withLineReferences(
     const named = namesText(users.map(userText), MAX_USERS);
     const common = { kind: "reference", isBrokenReference: true } as const;
     return removed.length > 0
-      ? { ...common, message: `${name} is removed, but is still used by ${named}`, paths: removed }
+      ? { ...common, ...removalWhileUsed(name, named), paths: removed }
       : { ...common, message: absenceText(name, named), paths: users.map(pathOf) };
   });
   const reported = new PathIndex<true>();

@@ -9,6 +9,7 @@ import type { SoftReference } from "../../plan/order/schema-references.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 import { type ConfigChange, type KindChange, SIDES, type Side } from "../../resources/effects/config-change.ts";
 import type { Effect } from "../../resources/effects/find-effects.ts";
+import { removalWhileUsed } from "../../resources/effects/statements.ts";
 import { NAMED_KINDS, type NamedObject, namedObjects, useKey } from "../../resources/references/named-objects.ts";
 import { specUsers } from "../../resources/references/object-users.ts";
 import { type BrokenReference, ReferenceIndex, kindOf, unknownUses, wordsOf } from "./reference-index.ts";
@@ -44,7 +45,7 @@ export function referenceEffects({ trees, change, softReferences, ownersIn }: Re
       const users = namesText(userTexts(group, ownersIn), MAX_USERS);
       return {
         kind: object === undefined ? "reference" : kindOf(object),
-        message: `${object?.label ?? wordsOf(to)} is removed, but is still used by ${users}`,
+        ...removalWhileUsed(object?.label ?? wordsOf(to), users),
         paths: object?.definition ?? [to],
         isBrokenReference: true,
       };

@@ -6,6 +6,7 @@ import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { pathWords } from "../../plan/review/path-words.ts";
 import type { ConfigChange } from "../../resources/effects/config-change.ts";
 import type { Effect } from "../../resources/effects/find-effects.ts";
+import { removalWhileUsed } from "../../resources/effects/statements.ts";
 import { labelOf } from "../../resources/effects/wording.ts";
 import { capabilitiesOf } from "../../resources/families.ts";
 import { ConfigNode } from "../../resources/mapping/config-node.ts";
@@ -43,7 +44,7 @@ export function leftoverUserEffects(change: ConfigChange): readonly Effect[] {
   return deleted.flatMap((user): Effect | [] => {
     const parts = user.entries.flatMap((entry) => change.family.kinds.User?.partsOf?.(entry, change.roots.after) ?? []);
     if (parts.length === 0) return [];
-    const message = `${labelOf("User", user)} is removed, but is still used by ${listed(parts.map(({ text }) => pathWords(text)))}`;
-    return { kind: "User", message, paths: user.paths.slice(0, 1), isBrokenReference: true };
+    const statement = removalWhileUsed(labelOf("User", user), listed(parts.map(({ text }) => pathWords(text))));
+    return { kind: "User", ...statement, paths: user.paths.slice(0, 1), isBrokenReference: true };
   });
 }
