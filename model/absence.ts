@@ -5,6 +5,9 @@ export type { Absence, SetAsideModule };
 
 export const FEATURE_REMEDY = "select the features of the device with --features or --capabilities";
 
+/** Opens the reason of such an absence. An unmanaged node keeps only that text. */
+export const REMOVED_BY_FEATURE = "removed by if-feature";
+
 /** XML names a node by namespace, JSON by module. With neither, the node is in the module of its parent. */
 export interface NodeName {
   readonly name: string;

@@ -29,9 +29,9 @@ export interface SetTextOptions extends ReadDataOptions {
 export interface SetTextTree extends ReadTree {
   /** The nodes that the text sets, moves or deletes, in its order. */
   readonly changes: readonly { readonly verb: "set" | "insert" | "delete"; readonly step: Step }[];
+  /** Those of the warnings that are about a `delete` of a missing node. */
+  readonly misses: readonly Diagnostic[];
 }
-
-export const NOTHING_TO_DELETE = "nothing to delete: statement not found";
 
 const MAX_WARNINGS = 100;
 const MAX_LINES_SHOWN = 10;
@@ -81,6 +81,7 @@ class Reading {
   readonly #setAt = new WeakMap<object, number>();
   readonly #abbreviations = new Set<string>();
   readonly #warnings: Diagnostic[] = [];
+  readonly #misses: Diagnostic[] = [];
   #isEmpty = true;
 
   constructor(syntax: SetSyntax, lines: TextLines, options: SetTextOptions) {
@@ -150,7 +151,7 @@ class Reading {
     for (const [key, node] of this.#draft.roots()) this.#assembler.root.children.set(key, node);
     const read = this.#assembler.result();
     return read.kind === "ok"
-      ? ok({ ...read.value, changes: this.#changes }, [...read.warnings, ...this.#warnings])
+      ? ok({ ...read.value, changes: this.#changes, misses: this.#misses }, [...read.warnings, ...this.#warnings])
       : read;
   }
 
@@ -187,7 +188,10 @@ class Reading {
   /** `offset` is given if the node is expected to exist. */
   #delete(step: Step, offset: number | undefined): void {
     const isFound = this.#draft.delete(step);
-    if (!isFound && offset !== undefined) this.#warn(offset, NOTHING_TO_DELETE + this.#nearest(step));
+    if (!isFound && offset !== undefined) {
+      const warning = this.#warn(offset, `nothing to delete: statement not found${this.#nearest(step)}`);
+      if (warning !== undefined) this.#misses.push(warning);
+    }
     this.#changes.push({ verb: "delete", step });
   }
 
@@ -216,9 +220,11 @@ class Reading {
     }
   }
 
-  #warn(offset: number, text: string): void {
-    if (this.#warnings.length > MAX_WARNINGS) return;
-    const message = this.#warnings.length < MAX_WARNINGS ? text : "more warnings are not shown";
+  /** Returns the warning, if it is shown. */
+  #warn(offset: number, text: string): Diagnostic | undefined {
+    if (this.#warnings.length > MAX_WARNINGS) return undefined;
+    const isShown = this.#warnings.length < MAX_WARNINGS;
+    const message = isShown ? text : "more warnings are not shown";
     const places = [{ kind: "source", position: this.#lines.positionOf(offset) }] as const;
     this.#warnings.push({
       code: "statement-ignored" satisfies SetTextDiagnosticCode,
@@ -226,6 +232,7 @@ class Reading {
       message,
       places,
     });
+    return isShown ? this.#warnings.at(-1) : undefined;
   }
 
   #lineOf(offset: number): string {

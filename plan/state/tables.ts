@@ -76,8 +76,10 @@ export interface RowFields {
   readonly isInternal?: boolean | undefined;
 }
 
+/** These two are codes in stored baselines, snapshots and API replies. Do not reword them. */
 export const NO_MODEL = "no supported state model";
 export const SKIPPED = "skipped by the provider option skipReads";
+
 export const NO_SESSIONS = "the device reports none of its configured BGP sessions";
 
 const UP_STATES: ReadonlySet<unknown> = new Set(["up", "established", "full", "2-way", "present"]);

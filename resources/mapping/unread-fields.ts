@@ -2,9 +2,16 @@ import type { Found, Unread } from "../family.ts";
 
 type Reasons = Readonly<Record<string, string | false | undefined>>;
 
-/** For the reason of an unread field: a configuration group or interface range may set it. */
+const INHERITS = "it inherits from ";
+
+/** The reason of a field that a configuration group, interface range or template may set. */
+export function fromTemplate(source: string): string {
+  return INHERITS + source;
+}
+
+/** Whether `fromTemplate` made the reason. */
 export function isFromTemplate(reason: string | undefined): boolean {
-  return reason?.startsWith("it inherits from ") === true;
+  return reason?.startsWith(INHERITS) === true;
 }
 
 /** The part of a `Found` that names the fields with a reason. */

@@ -26,7 +26,6 @@ import type { Identify } from "../../codec/cli/line-identity.ts";
 import type { ReadTree } from "../../codec/data-scope.ts";
 import { deactivateAdvice } from "../../codec/set-text/activation-advice.ts";
 import { setSyntaxFor } from "../../codec/set-text/detect.ts";
-import { NOTHING_TO_DELETE } from "../../codec/set-text/read-set-text.ts";
 import type { SetSyntax } from "../../codec/set-text/syntax.ts";
 import { deletedPaths, lineNote, runSetText, statedYields } from "./set-text-yields.ts";
 import { unpredictedLines } from "./unpredicted-lines.ts";
@@ -118,7 +117,7 @@ function setTextYields(syntax: SetSyntax, load: LoadEdit, base: YieldBase, targe
     yields: statedYields(tree.value, items, target.desired, (item) => itemYield(item, base, target)),
     clear: deletedPaths(tree.value),
     notes: tree.warnings.map(lineNote),
-    missed: tree.warnings.filter(({ message }) => message.startsWith(NOTHING_TO_DELETE)).map(lineNote),
+    missed: tree.value.misses.map(lineNote),
     skipped,
   }));
 }

@@ -11,7 +11,7 @@ import { profileCatalog } from "../../../plan/device/profile/profile-catalog.ts"
 import { builtInCatalog } from "../../../runtime/built-in-profiles.ts";
 import { type TextFile, readFileBytes, readTextFile, textOf } from "../../text-file.ts";
 import { loadProfile } from "./profile-file.ts";
-import { FEATURE_REMEDY } from "../../../model/absence.ts";
+import { FEATURE_REMEDY, REMOVED_BY_FEATURE } from "../../../model/absence.ts";
 import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 export interface ProfileOptions {
@@ -37,7 +37,7 @@ export function scopeWarnings({ unmanaged = [], readWarnings = [] }: ReadTree): 
     severity: "warning",
     message,
     places: [{ kind: "instance", path }],
-    ...(message.includes("removed by if-feature") && { remedy: FEATURE_REMEDY }),
+    ...(message.includes(REMOVED_BY_FEATURE) && { remedy: FEATURE_REMEDY }),
   });
   return [
     ...unmanaged.map(({ path, message }) => warning("unmanaged", path, `left out: ${message}`)),

@@ -3,7 +3,7 @@ import { formatPlace } from "../../diagnostic.ts";
 import type { Absence } from "../../schema.ts";
 import type { DraftNode } from "./draft-node.ts";
 import { type YangStatement, argumentOf } from "../statement.ts";
-import { FEATURE_REMEDY } from "../../absence.ts";
+import { FEATURE_REMEDY, REMOVED_BY_FEATURE } from "../../absence.ts";
 
 export class AbsentNodes {
   /** As `Schema.absent`. */
@@ -34,7 +34,7 @@ function absenceOf({ removedBy, keyword, statement }: DraftNode): Absence {
     };
   return {
     kind: "feature",
-    reason: `removed by if-feature "${argumentOf(removedBy).replace(/\s+/g, " ")}" (${locationOf(removedBy)})`,
+    reason: `${REMOVED_BY_FEATURE} "${argumentOf(removedBy).replace(/\s+/g, " ")}" (${locationOf(removedBy)})`,
     remedy: FEATURE_REMEDY,
   };
 }

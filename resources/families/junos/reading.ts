@@ -6,6 +6,7 @@ import type { Kind } from "../../kinds/kind.ts";
 import { plainAddress } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import type { StatusSubject } from "../../status.ts";
+import { fromTemplate } from "../../mapping/unread-fields.ts";
 import { type Obstacles, obstacles, schemaObstacles, unreadBecause } from "../../mapping/whole-objects.ts";
 
 export type Read<Spec> = Found<Spec> | Unread;
@@ -103,7 +104,7 @@ export function inheritedFrom(root: ConfigNode, node: ConfigNode, paths: readonl
         counterparts(each, node).some((other) => paths.some((path) => has(other, path))) &&
         isApplied(root, node, each.key),
     );
-  return group && `it inherits from group ${group.key} (apply-groups)`;
+  return group && fromTemplate(`group ${group.key} (apply-groups)`);
 }
 
 /** The nodes that correspond to `node` in the groups that apply to it. */
@@ -166,7 +167,7 @@ function rangeWith(root: ConfigNode, port: string, hasStatement: (range: ConfigN
       (keysOf(each, "member").some((pattern) => matchesPattern(pattern, port)) ||
         each.entries("member-range").some((span) => isBetween(span.key, port, span.value("end-range") ?? span.key))),
   );
-  return range && `it inherits from interface-range ${range.key}`;
+  return range && fromTemplate(`interface-range ${range.key}`);
 }
 
 function isBetween(first: string, port: string, last: string): boolean {

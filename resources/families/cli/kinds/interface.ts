@@ -11,7 +11,7 @@ import {
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { warnOfMemberAddresses, warnOfVirtualAddresses } from "../../../mapping/interface-addresses.ts";
 import { trunkOf } from "../../../mapping/trunk-vlans.ts";
-import { unreadFields } from "../../../mapping/unread-fields.ts";
+import { fromTemplate, unreadFields } from "../../../mapping/unread-fields.ts";
 import { claimAddresses, otherAddress, prefixesOf, setIpv4, setIpv6 } from "../addresses.ts";
 import { type Platform, unmatchedLines, unmatchedReason, words } from "../lines.ts";
 import { readMtu, setMtu, statesMtu } from "../mtu.ts";
@@ -71,7 +71,7 @@ function otherInterfaces(root: ConfigNode): Unread[] {
 
 function readInterface(root: ConfigNode, port: ConfigNode, platform: Platform): Found<InterfaceSpec> | Unread {
   const template = templateOf(root, port);
-  if (template !== undefined) return { name: port.key, nodes: [port], reason: `it inherits from ${template}` };
+  if (template !== undefined) return { name: port.key, nodes: [port], reason: fromTemplate(template) };
   const ignored = ignoresAddresses(root, port, platform) ? IGNORED_ADDRESSES : undefined;
   const { mtu, reason: unreadMtu } = readMtu(root, port, platform);
   const { tag, options } = readTag(port, platform);

@@ -20,7 +20,7 @@ import {
   warnOfDynamicAddresses,
   warnOfVirtualAddresses,
 } from "../../../mapping/interface-addresses.ts";
-import { unreadFields } from "../../../mapping/unread-fields.ts";
+import { fromTemplate, unreadFields } from "../../../mapping/unread-fields.ts";
 import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { configSchema } from "../config.ts";
 import { lagOf, membersOf } from "./lag.ts";
@@ -124,7 +124,7 @@ function otherSubinterfaces(root: ConfigNode): Unread[] {
 function readInterface(root: ConfigNode, port: ConfigNode, switches: boolean): Found<InterfaceSpec> | Unread {
   const template = templateOf(root, port);
   if (template !== undefined)
-    return { name: nameOf(port), nodes: [port], reason: `it inherits from source template ${template}` };
+    return { name: nameOf(port), nodes: [port], reason: fromTemplate(`source template ${template}`) };
   const linkLocal = port.entries("ipv6/address/link-local-address").map(({ key }) => `${plainAddress(key)}/64`);
   const ipv6 = [...prefixesOf(port, "ipv6"), ...linkLocal];
   const [mtu, ipv6Mtu] = ["ip/mtu", "ipv6/mtu"].map((path) => port.number(path) ?? linkMtu(root, port));

@@ -17,7 +17,7 @@ import {
   warnOfDynamicAddresses,
   warnOfVirtualAddresses,
 } from "../../../mapping/interface-addresses.ts";
-import { unreadFields, unreadIfAbsent } from "../../../mapping/unread-fields.ts";
+import { fromTemplate, unreadFields, unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { frameSize } from "../../../mapping/port-frame.ts";
 import { IP_MTUS, inheritedPortMtu } from "../inherited-fields.ts";
@@ -65,7 +65,7 @@ const UNIT_STATEMENTS = [
   ...["disable", "vlan-id", "family/inet/address", "family/inet6/address"],
   ...["vlan", "interface-mode", "port-mode"].map((each) => `${SWITCHING}/${each}`),
 ];
-const INHERITS_INSTANCE = "it inherits from a group (apply-groups) that puts it into a routing instance";
+const INHERITS_INSTANCE = fromTemplate("a group (apply-groups) that puts it into a routing instance");
 
 type Request = ResourceRequest<InterfaceSpec>;
 
