@@ -98,6 +98,8 @@ export interface ProposalDocument extends PutNotes {
   readonly adopted?: readonly string[] | undefined;
   /** The held commits whose documents it neither puts nor prunes. Absent: none. */
   readonly leftOut?: readonly SeparateCommit[] | undefined;
+  /** The kind of each of `notices`. Releases up to 0.26 omit it. */
+  readonly noticeKinds?: readonly NoticeKind[] | undefined;
   readonly explanations: readonly Explanation[];
   /** Digest of the wish of each device, by device id. */
   readonly wishes: readonly { readonly device: string; readonly name: string; readonly wish: string }[];
@@ -116,6 +118,14 @@ export interface ProposalDocument extends PutNotes {
   readonly moreFindings?: number | undefined;
   readonly body: string;
 }
+
+/**
+ * The subject of a proposal's warning.
+ * - `request`: the submitted documents or edit.
+ * - `left-out-commit`: a held or missed commit that the plan leaves out.
+ * - `missed-line`: a typed line that matches nothing, with the nearest one on the device.
+ */
+export type NoticeKind = "request" | "left-out-commit" | "missed-line";
 
 export interface ProposalFinding {
   /** Id of the device, and its name when this was compiled. */

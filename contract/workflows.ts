@@ -158,6 +158,8 @@ export interface ChangeServiceResult {
   readonly revision: number | undefined;
   /** Of a draft: the digest of its header. */
   readonly draft?: string;
+  /** Of a draft: the digest of its PlanContents. Releases up to 0.26 omit it. */
+  readonly draftContents?: string | undefined;
 }
 
 export type PlanSource =

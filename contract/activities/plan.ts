@@ -71,6 +71,8 @@ export interface StoredPlan {
   readonly devices?: number;
   /** Of a step's preview: the digest by which later previews assume its result. */
   readonly preview?: string;
+  /** Of a draft, which has no record: the digest of its PlanContents. */
+  readonly contents?: string;
 }
 
 export type ExportVerdict =

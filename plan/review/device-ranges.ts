@@ -16,13 +16,3 @@ export function deviceRanges(names: readonly string[]): string {
 function successor(name: string): string {
   return name.replace(/\d+(?=\D*$)/u, (digits) => String(BigInt(digits) + 1n).padStart(digits.length, "0"));
 }
-
-/** Whether a result of `deviceRanges` has this name. */
-export function isInRanges(ranges: string, name: string): boolean {
-  const stem = (each: string): string => each.replace(/\d+(?=\D*$)/u, "#");
-  return ranges.split(", ").some((range) => {
-    const [first = "", last = first] = range.split("..");
-    const isBetween = compareNames(first, name) <= 0 && compareNames(name, last) <= 0;
-    return range === name || (stem(first) === stem(name) && isBetween);
-  });
-}

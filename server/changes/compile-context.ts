@@ -18,6 +18,7 @@ import type { GraphStore } from "../../graph/store.ts";
 import type { PresentInputs } from "../../services/inputs/outdated.ts";
 import type { DesiredNow } from "../devices/current-desired.ts";
 import type { ErrorSubject } from "../../model/error-subject.ts";
+import type { Notice } from "./notices.ts";
 
 export interface CompileContext extends CacheContext {
   readonly schemaOf: (moduleSet: string) => Promise<Schema>;
@@ -45,8 +46,8 @@ export interface CompiledSubmission {
   /** What a put leaves out, undoes and adopts. */
   readonly terms?: Pick<
     ProposalDocument,
-    "unchanged" | "skippedDevices" | "adopted" | "restoredVersion" | "leftOut" | keyof PutNotes
-  >;
+    "unchanged" | "skippedDevices" | "adopted" | "restoredVersion" | "leftOut" | Exclude<keyof PutNotes, "notices">
+  > & { readonly notices?: readonly Notice[] };
 }
 
 export async function schemasFor(

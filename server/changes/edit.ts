@@ -18,6 +18,7 @@ import { secretKeepers } from "../services/service-secrets.ts";
 import type { EditRequest } from "../../contract/api/changes/requests.ts";
 import type { StartedSubmission } from "../../contract/api/common.ts";
 import { missedLineNotices } from "./missed-line-notices.ts";
+import { type Notice, asNotices } from "./notices.ts";
 import { compileRestore } from "./restore-version.ts";
 import { type StoredEdit, storeEdit } from "./stored-edit.ts";
 import { findDevices } from "../devices/find-device.ts";
@@ -59,7 +60,7 @@ export async function compileStoredEdit(
   const state = await stateFor(await desiredNow(context.store), document.devices, []);
   const keeperOf = secretKeepers({ ...context, agent });
   const results = [];
-  const notices: string[] = [];
+  const notices: Notice[] = [];
   for (const id of document.devices) {
     await breathe();
     const record = await context.device(id);
@@ -75,7 +76,7 @@ export async function compileStoredEdit(
     let compiled: Result<CompiledEdit>;
     if (edit.kind === "restore") {
       const restore = await compileRestore(context, record, edit.version, target);
-      notices.push(...restore.notices);
+      notices.push(...asNotices("request", restore.notices));
       compiled = ok(restore.edit);
     } else compiled = await compileSealed(edit, target, keeperOf(id));
     const shown = document.shown?.filter(({ device }) => device === id) ?? [];

@@ -42,6 +42,7 @@ import { updateDialect } from "../dialects/update-dialect.ts";
 import { assumedContext } from "../procedures/preview/assumed-context.ts";
 import { assumedConfiguration } from "../procedures/preview/preview-chain.ts";
 import { refuseOtherDevices } from "../procedures/round-put.ts";
+import { asNotices, storedNotices } from "./notices.ts";
 
 /** More than a search attribute holds. */
 const MAX_NAMED_SERVICES = 400;
@@ -147,7 +148,7 @@ async function compile(
 
 function withNotices(compiled: CompiledSubmission, added: readonly string[]): CompiledSubmission {
   if (added.length === 0) return compiled;
-  const notices = [...added, ...(compiled.terms?.notices ?? [])];
+  const notices = [...asNotices("request", added), ...(compiled.terms?.notices ?? [])];
   return { ...compiled, terms: { ...compiled.terms, notices } };
 }
 
@@ -180,6 +181,7 @@ async function storeProposal(
   }));
   const validated = findingsOf(judged);
   const findings = [...(compiled.warnings ?? []), ...(validated?.findings ?? [])];
+  const { notices = [], ...terms } = compiled.terms ?? {};
   const document: ProposalDocument = {
     format: "tenure-proposal/1",
     kind: PROPOSAL_KINDS[submission.kind],
@@ -187,7 +189,8 @@ async function storeProposal(
     services: services.map(({ name, kind }) => ({ name, effect: kind === "put" ? "put" : "removed" })),
     ...(await definitionChanges(context, proposal.body, state)),
     ...(instances.length === 0 ? {} : { instances }),
-    ...compiled.terms,
+    ...terms,
+    ...storedNotices(notices),
     explanations: await redacted(context, await schemasFor(context, state), proposal.explanations),
     wishes,
     statuses: changedStatuses(proposal.body, submission, state.services).map(({ service, status }) => ({

@@ -17,6 +17,7 @@ import type { CompiledPut } from "../../services/put/compile-changes.ts";
 import { reasonsIn } from "../../services/status.ts";
 import { revisionsFacts } from "../history/revision-facts.ts";
 import type { CompiledSubmission } from "./compile-context.ts";
+import { type Notice, asNotices } from "./notices.ts";
 import type { PutDocuments } from "./put-documents.ts";
 import { lostFiles } from "../origins/lost-files.ts";
 
@@ -49,7 +50,7 @@ export async function putNotes(
     notCorrected: merged([...(await described(documents, left)), ...documents.newer.notCorrected, ...drift], inventory),
     undone: merged([...(await described(documents, undone)), ...documents.newer.undone, ...choice.undone], inventory),
     withoutFile: await withoutFile(documents),
-    notices: [...documents.notices, ...noticesOf([...warnings, ...(proposal.warnings ?? [])])],
+    notices: [...asNotices("request", documents.notices), ...noticesOf([...warnings, ...(proposal.warnings ?? [])])],
   };
   return {
     ...(unchanged.length > 0 && { unchanged: { services: unchanged.length, devices: theirs.length, unread } }),
@@ -64,7 +65,7 @@ async function withoutFile(documents: PutDocuments): Promise<readonly string[]> 
   return [...lost].filter((name) => documentScope("definitions", name)).sort();
 }
 
-export function noticesOf(warnings: readonly Diagnostic[]): readonly string[] {
+export function noticesOf(warnings: readonly Diagnostic[]): readonly Notice[] {
   const shown = warnings
     .slice(0, SHOWN_NOTICES)
     .map(
@@ -72,7 +73,8 @@ export function noticesOf(warnings: readonly Diagnostic[]): readonly string[] {
         `${places.map(formatPlace).join(", ")}: ${[message, remedy ?? []].flat().join("; ")}.`,
     );
   const more = warnings.length - shown.length;
-  return more === 0 ? shown : [...shown, `${counted(more, "more warning")} not shown; a smaller change shows them.`];
+  const rest = more === 0 ? [] : [`${counted(more, "more warning")} not shown; a smaller change shows them.`];
+  return asNotices("request", [...shown, ...rest]);
 }
 
 type Override = Inconsistency & { readonly service: string };

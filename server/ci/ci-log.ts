@@ -109,16 +109,22 @@ export interface CiJob {
   readonly isDone?: true | undefined;
 }
 
+/** The digests of the documents of a job's plan or draft. */
+export interface JobPlan {
+  readonly header: string;
+  /** Releases up to 0.26 omit it, and the draft of a procedure has none. */
+  readonly contents?: string | undefined;
+}
+
 export type JobResult =
   | { readonly kind: "refused"; readonly error: ApiErrorBody }
-  | {
+  | (JobPlan & {
       readonly kind: "planned";
-      readonly header: string;
       readonly digest: string;
       readonly plan?: string | undefined;
       /** Only in jobs of earlier releases. */
       readonly blockers?: readonly string[];
-    };
+    });
 
 export interface PullRecord {
   /** See `pullKey`. */

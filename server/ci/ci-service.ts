@@ -11,7 +11,7 @@ import type { RequestContext } from "../request-context.ts";
 import { conflict, errorAnswer, notFound } from "../request-error.ts";
 import { checkSetup } from "./check-setup.ts";
 import type { CiContext } from "./ci-context.ts";
-import { type CiJob, type CiLog, openCiLog, saveJob } from "./ci-log.ts";
+import { type CiJob, type JobResult, type CiLog, openCiLog, saveJob } from "./ci-log.ts";
 import { earlierMerges } from "./earlier-merges.ts";
 import { withResult } from "./job-result.ts";
 import { reportJob } from "./report-job.ts";
@@ -158,9 +158,16 @@ export class CiService {
   }
 }
 
+/** The digest of a plan's contents is internal. */
+function shownResult(result: JobResult | undefined): JobResult | { readonly kind: "running" } {
+  if (result?.kind !== "planned") return result ?? { kind: "running" };
+  const { contents: _contents, ...shown } = result;
+  return shown;
+}
+
 function jobView(job: CiJob): CiJobView {
   const { id, kind, repository, directory, commit, notes, result, comment, reported, reportError } = job;
-  const { kind: state, ...details } = result ?? { kind: "running" as const };
+  const { kind: state, ...details } = shownResult(result);
   const view = { job: id, kind, state, repository, directory, commit, notes, ...details };
   const { warnings, blockers, blockedBy, outdated, outdatedReasons, review } = job;
   return {

@@ -2,13 +2,19 @@
 import { shortCommit } from "../../contract/commit.ts";
 import type { PullRequest, Review } from "../forges/forge.ts";
 
+/** The digests of a plan's header, contents, options and sections. */
+export interface ShownChange extends Readonly<Record<"header" | "permissions" | "reads", string>> {
+  /** Releases up to 0.26 omit it. */
+  readonly contents?: string | undefined;
+}
+
 /** One text of the comment. */
 export interface Showing {
   readonly commit: string;
   /** The change digest. Absent for a refusal. */
   readonly digest?: string | undefined;
-  /** The plan's header, and digests of its options and sections. Releases up to 0.18 omit it. */
-  readonly change?: Readonly<Record<"header" | "permissions" | "reads", string>> | undefined;
+  /** Releases up to 0.18 omit it. */
+  readonly change?: ShownChange | undefined;
   /** Digest of the files and options. */
   readonly input?: string | undefined;
   readonly time: string;

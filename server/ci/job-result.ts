@@ -10,7 +10,7 @@ import { findPlan } from "../plans/find-plan.ts";
 import { RequestError, failureBody } from "../request-error.ts";
 import { changeDigest } from "./change-digest.ts";
 import type { CiContext } from "./ci-context.ts";
-import { type CiJob, type JobResult, pullRecord, saveJob, savePull } from "./ci-log.ts";
+import { type CiJob, type JobPlan, type JobResult, pullRecord, saveJob, savePull } from "./ci-log.ts";
 import { notCounted } from "./count-reviews.ts";
 import { changesSincePreview } from "./previews/outdated.ts";
 import { changesText } from "./report-text.ts";
@@ -37,14 +37,18 @@ export async function withResult(context: CiContext, job: CiJob): Promise<CiJob>
 async function resultOf(context: CiContext, job: CiJob): Promise<JobResult | undefined> {
   const { store, temporal } = context;
   const { submission = "", permissions } = job;
-  const planned = async (header: string, plan?: string): Promise<Extract<JobResult, { readonly kind: "planned" }>> => {
-    const digest = await changeDigest(context, header, permissions?.digest ?? "");
-    return { kind: "planned", header, digest, plan };
+  const planned = async (
+    documents: JobPlan,
+    plan?: string,
+  ): Promise<Extract<JobResult, { readonly kind: "planned" }>> => {
+    const digest = await changeDigest(context, documents, permissions?.digest ?? "");
+    return { kind: "planned", ...documents, digest, plan };
   };
   // In this order: a workflow that has ended has stored its plan.
   const run = await temporal.state(planningWorkflow(job));
   const stored = await store.plan(planOfSubmission(submission) ?? "");
-  if (stored !== undefined) return planned(stored.plan.digest, stored.plan.plan);
+  if (stored !== undefined)
+    return planned({ header: stored.plan.digest, contents: stored.plan.contents }, stored.plan.plan);
   if (run?.kind === "running") return undefined;
   if (run?.kind === "failed") return { kind: "refused", error: failureBody(run.failure) };
   try {
@@ -64,14 +68,15 @@ function planningWorkflow({ kind, procedure, submission = "" }: CiJob): string {
 }
 
 /** The digest of its header. */
-async function draftOf(context: CiContext, { procedure }: CiJob, result: unknown): Promise<string | undefined> {
-  if (procedure?.request === undefined) return (result as ChangeServiceResult | undefined)?.draft;
-  return draftHeader(context, { request: procedure.request, steps: result as List<PreviewedStep> });
+async function draftOf(context: CiContext, { procedure }: CiJob, result: unknown): Promise<JobPlan | undefined> {
+  if (procedure?.request !== undefined)
+    return { header: await draftHeader(context, { request: procedure.request, steps: result as List<PreviewedStep> }) };
+  const { draft, draftContents } = (result as ChangeServiceResult | undefined) ?? {};
+  return draft === undefined ? undefined : { header: draft, contents: draftContents };
 }
 
-interface OpenedPlan {
+interface OpenedPlan extends JobPlan {
   readonly plan: string;
-  readonly header: string;
   readonly digest: string;
 }
 

@@ -10,6 +10,7 @@ import type { RevisionBody } from "../../services/desired-state.ts";
 import type { PutCommit } from "../../contract/commit.ts";
 import type { HeaderNotes } from "../../plan/documents/early-format.ts";
 import type { ProcedureCommit, ProcedureRequest } from "../../contract/procedure.ts";
+import type { UnreadChanges } from "./notices/unread-changes.ts";
 
 /** The request and its sections. The plan's digest does not cover them. */
 export interface PlanContents extends Pick<StorePlanRequest, "unreachable" | "paths" | "options" | "submission"> {
@@ -20,6 +21,8 @@ export interface PlanContents extends Pick<StorePlanRequest, "unreachable" | "pa
   readonly request?: string;
   /** Present if the header has the early format, which lacks them. */
   readonly notes?: HeaderNotes;
+  /** Present if a device was not read. Releases up to 0.26 omit it. */
+  readonly unreadChanges?: UnreadChanges;
 }
 
 export function planContents(store: GraphStore, { contents }: Pick<PlanRecord, "contents">): Promise<PlanContents> {

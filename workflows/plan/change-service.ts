@@ -98,7 +98,8 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
   };
   if (input.mode === "preview") {
     const { stored } = await makePlan(newPlanRun(planInput), true);
-    return { proposal: compiled.proposal, plan: undefined, revision: undefined, draft: stored.digest };
+    const draft = { draft: stored.digest, draftContents: stored.contents };
+    return { proposal: compiled.proposal, plan: undefined, revision: undefined, ...draft };
   }
   const { title } = captionOf({ input: planInput, stored: undefined });
   const plan: PlanResult = await executeChild(planAndApply, {

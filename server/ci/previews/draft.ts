@@ -13,6 +13,7 @@ export interface Draft extends PlanParts {
   /** The change digest. */
   readonly digest: string;
   readonly headerDigest: string;
+  readonly contentsDigest: string | undefined;
   readonly header: PlanHeader;
   /** A procedure has those of all its steps, in order. */
   readonly sections: readonly (SectionFacts & { readonly section: string })[];
@@ -23,7 +24,7 @@ export interface Draft extends PlanParts {
 /** Undefined unless the job has a plan. */
 export async function readDraft(context: CiContext, job: CiJob | undefined): Promise<Draft | undefined> {
   if (job?.result?.kind !== "planned") return undefined;
-  const { header: headerDigest, digest } = job.result;
+  const { header: headerDigest, contents: contentsDigest, digest } = job.result;
   const header = await readHeader(context.store, headerDigest);
   const steps = await inGroups(header.procedure ? changeSteps(header.procedure) : [], ({ plan }) =>
     readHeader(context.store, plan),
@@ -36,7 +37,7 @@ export async function readDraft(context: CiContext, job: CiJob | undefined): Pro
   const body = await revisionBody(context.store, header.revisionBody);
   const isEmpty = (body ?? header.procedure) === undefined && sections.every(({ operations }) => operations === 0);
   const stepBodies = await inGroups(steps, (each) => revisionBody(context.store, each.revisionBody));
-  return { job, digest, headerDigest, header, sections, body, stepBodies, isEmpty };
+  return { job, digest, headerDigest, contentsDigest, header, sections, body, stepBodies, isEmpty };
 }
 
 /** The other previews of the job's pull request that showed a plan, oldest first. */

@@ -156,8 +156,9 @@ async function markOutdated(context: CiContext, job: CiJob): Promise<void> {
 async function show(context: CiContext, job: CiJob, report: Report): Promise<string | undefined> {
   const { log } = context;
   const record = pullRecord(log, job);
-  const { digest, header } = job.result?.kind === "planned" ? job.result : {};
-  const change = header === undefined ? undefined : await shownChange(context, header, job);
+  const planned = job.result?.kind === "planned" ? job.result : undefined;
+  const digest = planned?.digest;
+  const change = planned && (await shownChange(context, planned, job));
   const showing = { commit: job.commit.id, digest, change, input: job.input };
   const last = record.shown.at(-1);
   const isSame =

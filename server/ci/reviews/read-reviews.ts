@@ -10,7 +10,7 @@ import type { CiContext } from "../ci-context.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { applyJobs } from "../branch-history.ts";
 import { differencesFromShown } from "../change-digest.ts";
-import { type CiJob, pullKey, pullRecord } from "../ci-log.ts";
+import { type CiJob, type JobPlan, pullKey, pullRecord } from "../ci-log.ts";
 import { type CountedReviews, type Showing, countReviews, notCounted, reviewedShowings } from "../count-reviews.ts";
 import { planChain } from "../plan-chain.ts";
 
@@ -20,9 +20,10 @@ const SPENDING: readonly PlanState[] = [PlanState.applied, PlanState.partial, Pl
 export async function readReviews(
   context: CiContext,
   job: CiJob,
-  { header, digest }: Readonly<Record<"header" | "digest", string>>,
+  plan: JobPlan & { readonly digest: string },
   known?: PullRequest,
 ): Promise<CountedReviews> {
+  const { header, digest } = plan;
   const { store, forge, settings, log } = context;
   const none = (...reasons: readonly string[]): CountedReviews => ({
     approvals: [],
@@ -44,7 +45,7 @@ export async function readReviews(
   const { shown } = pullRecord(log, job);
   const differences = new Map<Showing, readonly string[]>();
   for (const showing of reviewedShowings(shown, read.reviews))
-    differences.set(showing, await differencesFromShown(context, showing, job, { header, digest }));
+    differences.set(showing, await differencesFromShown(context, showing, job, plan));
   const { approvals, notes } = countReviews({
     ...read,
     shown,

@@ -4,6 +4,7 @@ import type { Submission } from "../../../contract/workflows.ts";
 import { documentLabel } from "../../../plan/review/services/document-label.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { heldFor } from "../../calendars/schedule-views.ts";
+import { asNotices } from "../../changes/notices.ts";
 import { decryptedSubmission, readableSubmission } from "../../changes/stored-submission.ts";
 import { planSubject } from "../../plans/plan-subject.ts";
 import { instanceChanges } from "../../plans/planning/instance-changes.ts";
@@ -135,6 +136,6 @@ function withLeftOut(
   added: readonly string[],
 ): JudgedSubmission {
   if (leftOut.length === 0) return compiled;
-  const notices = [...added, ...(compiled.terms?.notices ?? [])];
+  const notices = [...asNotices("left-out-commit", added), ...(compiled.terms?.notices ?? [])];
   return { ...compiled, terms: { ...compiled.terms, leftOut, ...(notices.length > 0 && { notices }) } };
 }

@@ -85,9 +85,9 @@ async function lateObstacle(context: ServerContext, earlier: PlanView, device: s
 /** The documents of a plan never change, so two plans are compared once. The other checks are repeated for each approval. */
 function differences(context: ServerContext, earlier: PlanView, view: PlanView): Promise<readonly string[]> {
   return context.caches.load(DIFFERENCES, `${earlier.plan.plan} ${view.plan.plan}`, async () => {
-    const approved = await changeParts(context, earlier.plan.digest);
-    const { lateDevice, digest } = view.plan;
-    if (lateDevice === undefined) return changeDifferences(approved, await changeParts(context, digest));
+    const approved = await changeParts(context, earlier.plan);
+    const { lateDevice } = view.plan;
+    if (lateDevice === undefined) return changeDifferences(approved, await changeParts(context, view.plan));
     const now = await latePart(context, earlier, view, lateDevice);
     const difference = partDifference(approved.devices.get(lateDevice), now);
     return difference === undefined ? [] : [`${now?.name ?? lateDevice}: ${difference}`];

@@ -12,13 +12,10 @@ import { jsonDigest } from "../../json-digest.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { readHeader, readSection } from "../plan-document.ts";
 import { changesDevice } from "../plan-scope.ts";
-import { isMissedChangeNotice } from "../planning/missed-changes.ts";
-import { isMissedLineNotice } from "../../changes/missed-line-notices.ts";
-import { isUnreadNotice, shownForUnread } from "../planning/unread-notices.ts";
+import { requestNotices, shownForUnread } from "../notices/stored-notices.ts";
 import { revisionBody } from "../stored-plan.ts";
 import type { ChangeParts, DevicePart } from "./compare-changes.ts";
 import { followsWrites, risksOf } from "./predicted-section.ts";
-import { isLeftOutNotice } from "../../commits/separate/left-out-notice.ts";
 import type { ProcedureTerms } from "../../../plan/documents/procedure-terms.ts";
 import { previewDigests } from "../../../plan/procedure/steps.ts";
 import { withoutRevisions } from "../../../plan/procedure/without-revisions.ts";
@@ -30,35 +27,52 @@ const PARTS: CacheKind<ChangeParts> = {
   bytes: ({ devices, affected }) => 2000 + 600 * devices.size + 200 * affected.size,
 };
 
+/** The digests of a plan's header and contents. The preview of a pull request by an earlier release has only the first. */
+interface PlanDigests {
+  readonly digest: string;
+  readonly contents?: string | undefined;
+}
+
+interface PlanDocuments {
+  readonly header: PlanHeader;
+  readonly contents: PlanDigests["contents"];
+}
+
 /** Depends only on the documents of the plan. */
-export function changeParts(context: PartsContext, headerDigest: string): Promise<ChangeParts> {
-  return context.caches.load(PARTS, headerDigest, async () =>
-    partsOf(context, await readHeader(context.store, headerDigest), (document) => document),
-  );
+export function changeParts(context: PartsContext, { digest, contents }: PlanDigests): Promise<ChangeParts> {
+  return context.caches.load(PARTS, `${digest} ${contents ?? ""}`, async () => {
+    const header = await readHeader(context.store, digest);
+    return partsOf(context, { header, contents }, (document) => document);
+  });
 }
 
 /** Of a step of a procedure. Its preview knew neither the revisions of the earlier steps nor the warnings about them. */
 export function stepParts(context: PartsContext, headerDigest: string): Promise<ChangeParts> {
   return context.caches.load(PARTS, `step ${headerDigest}`, async () => {
-    const { undone: _undone, ...header } = await readHeader(context.store, headerDigest);
-    return partsOf(context, { ...withoutRevisions(header), sections: header.sections }, withoutRevisions);
+    const { undone: _undone, ...stored } = await readHeader(context.store, headerDigest);
+    const header = { ...withoutRevisions(stored), sections: stored.sections };
+    // A step reads all its devices, so its contents add nothing.
+    return partsOf(context, { header, contents: undefined }, withoutRevisions);
   });
 }
 
 /** Gives the part of a document that is compared. */
 type Compared = <Document>(document: Document) => Document;
 
-async function partsOf(context: PartsContext, header: PlanHeader, compared: Compared): Promise<ChangeParts> {
+async function partsOf(context: PartsContext, plan: PlanDocuments, compared: Compared): Promise<ChangeParts> {
+  const { header } = plan;
   const body = compared(await revisionBody(context.store, header.revisionBody));
+  const notices = await requestNotices(context.store, header);
   const common = {
     ...reviewedTerms(header),
+    notices: notices.length === 0 ? undefined : notices,
     documents: body && changedDocuments(body, header),
     procedure: header.procedure && (await reviewedSteps(context, header.procedure)),
   };
   const terms = Object.entries(common).filter(([, value]) => value !== undefined);
   return {
     common: new Map(terms.map(([name, value]) => [name, jsonDigest([value])])),
-    devices: await deviceParts(context, header, body, compared),
+    devices: await deviceParts(context, plan, body, compared),
     rollout: header.rollout,
     affected: new Map(header.affected?.map((each) => [each.service, jsonDigest(withoutAdvice(each))])),
   };
@@ -77,14 +91,12 @@ async function reviewedSteps(context: PartsContext, terms: ProcedureTerms): Prom
 }
 
 /** Without the members that other plans, drift or an outage can alter. */
-export function reviewedTerms(header: PlanHeader): object {
-  const alterable = [isMissedChangeNotice, isUnreadNotice, isLeftOutNotice, isMissedLineNotice];
-  const notices = header.notices?.filter((text) => !alterable.some((is) => is(text))) ?? [];
+function reviewedTerms(header: PlanHeader): object {
+  const alterable = ["unchanged", "notCorrected", "withoutFile", "unread", "notices"] as const;
   return {
-    ...without(header, ["proposal", "revisionBody", "sections", "unchanged", "notCorrected", "withoutFile", "unread"]),
+    ...without(header, ["proposal", "revisionBody", "sections", ...alterable]),
     instances: header.instances?.map(withoutMarks),
     affected: header.affected?.map(withoutAdvice),
-    notices: notices.length === 0 ? undefined : notices,
   };
 }
 
@@ -105,13 +117,13 @@ function changedDocuments(body: RevisionBody, { instances = [], affected = [] }:
 
 async function deviceParts(
   context: PartsContext,
-  header: PlanHeader,
+  plan: PlanDocuments,
   body: RevisionBody | undefined,
   compared: Compared,
 ): Promise<ChangeParts["devices"]> {
   const written = body?.devices.filter(changesDevice) ?? [];
   const parts = new Map<string, DevicePart>();
-  for (const digest of Object.values(header.sections)) {
+  for (const digest of Object.values(plan.header.sections)) {
     const section = compared(await readSection(context.store, digest));
     const [writes] = entriesFor(written, [section.device]);
     if (writes !== undefined || !isIdle(section)) parts.set(section.device, await readPart(context, section, writes));
@@ -119,7 +131,7 @@ async function deviceParts(
   for (const writes of written) {
     if (parts.has(writes.device)) continue;
     const name = (await context.store.device(writes.device))?.name ?? writes.device;
-    const shown = shownForUnread(header.notices ?? [], name);
+    const shown = await shownForUnread(context.store, plan, { id: writes.device, name });
     parts.set(writes.device, {
       name,
       desired: jsonDigest(writes),

@@ -54,7 +54,7 @@ async function missedPaths(
 }
 
 /** A refresh would stop a catch-up, so it is not advised if the devices are `late`. */
-export function noticeText(
+function noticeText(
   plan: string,
   devices: readonly string[],
   paths: readonly string[],
@@ -66,9 +66,4 @@ export function noticeText(
       : `Tenure sends it to ${deviceRanges(late)} automatically. See: tenure plan show ${plan}`;
   const nodes = namesText(paths.map(pathWords));
   return `${deviceRanges(devices)}: missed plan ${plan}, and this plan does not send that change to ${nodes}. ${advice}`;
-}
-
-/** The header has no member for these notices, because earlier releases refuse a new one. */
-export function isMissedChangeNotice(text: string): boolean {
-  return /^[^:]+: missed plan (\S+), and this plan does not send .* tenure plan (?:refresh|show) \1$/su.test(text);
 }

@@ -33,6 +33,7 @@ import { recordFiles } from "../../origins/record-files.ts";
 import { storedSection } from "../plan-document.ts";
 import { missedChangeNotices } from "./missed-changes.ts";
 import { unreadEffects } from "./unread-effects.ts";
+import { unreadNotices } from "../notices/unread-changes.ts";
 import { fitHeader } from "./fit-header.ts";
 import { admitPlanned, admitPrepared } from "../guards.ts";
 import type { SectionOutline } from "../pending-change.ts";
@@ -56,9 +57,8 @@ export function planSteps(server: ServerContext): Pick<GraphActivities, "storePl
       const present = await context.store.plan(request.plan);
       if (present !== undefined)
         return planForWorkflow(context, present.plan, { unreachable: request.unreachable.length });
-      const unread = await Promise.all(
-        request.unreachable.map(async ({ device }) => (await context.device(device)).name),
-      );
+      const unreadDevices = await Promise.all(request.unreachable.map(({ device }) => context.device(device)));
+      const unread = unreadDevices.map(({ name }) => name);
       const anyDevice = (sections[0] ?? request.unreachable[0])?.device;
       await admitPrepared(context, { body: request.body, sections, anyDevice });
       const named = await reviewSections(context, request);
@@ -70,9 +70,11 @@ export function planSteps(server: ServerContext): Pick<GraphActivities, "storePl
       const body =
         request.body === undefined ? undefined : await sharedDocument<RevisionBody>(context.read, request.body);
       const terms = await proposalTerms(context, request);
+      const unreadChanges = await unreadEffects(context, request.unreachable, body);
+      // Of these, only the proposal's warnings can make two plans different changes.
       const notices = [
         ...(terms.notices ?? []),
-        ...(await unreadEffects(context, request.unreachable, body)),
+        ...unreadNotices(unreadChanges, new Map(unreadDevices.map(({ id, name }) => [id, name]))),
         ...(request.direction === "change" ? await missedChangeNotices(context.store, named) : []),
       ];
       const requirement = await planRequirement(context, context.approvalPolicy, {
@@ -116,6 +118,7 @@ export function planSteps(server: ServerContext): Pick<GraphActivities, "storePl
           options: request.options,
           submission: request.submission,
           notes,
+          ...(unread.length > 0 && { unreadChanges }),
         }),
       );
       const plan: PlanRecord = {
@@ -138,7 +141,7 @@ export function planSteps(server: ServerContext): Pick<GraphActivities, "storePl
       };
       const stored = await planForWorkflow(context, plan, { unreachable: request.unreachable.length });
       if (preview !== undefined) return { ...stored, preview: await storePreview(context.store, plan, preview.base) };
-      if (request.draft === true) return stored;
+      if (request.draft === true) return { ...stored, contents };
       // An empty plan ends as applied without an approval. Only a person can refresh a plan.
       if (agent !== undefined && stored.nothingToDo && request.follows === undefined)
         throw new RefusedError(

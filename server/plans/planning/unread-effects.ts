@@ -12,7 +12,7 @@ import { changedNodes } from "../../../services/ownership/changed-nodes.ts";
 import { changeReader } from "../../../services/resources/read-change.ts";
 import { unlessInvalid } from "../../changes/unsent-nodes.ts";
 import type { ServerContext } from "../../server-context.ts";
-import { unreadNotices } from "./unread-notices.ts";
+import { type UnreadChanges, firstChanges } from "../notices/unread-changes.ts";
 
 interface DesiredChange {
   readonly device: DeviceRecord;
@@ -22,15 +22,15 @@ interface DesiredChange {
   readonly after: DataTree;
 }
 
-/** One warning for each effect and operation, with the devices that have it. Effects come first. */
+/** Each effect and operation, with the devices that have it. Effects come first. */
 export async function unreadEffects(
   context: ServerContext,
   unread: readonly { readonly device: DeviceId }[],
   body: RevisionBody | undefined,
-): Promise<readonly string[]> {
+): Promise<UnreadChanges> {
   const ids = new Set(unread.map(({ device }) => device));
-  const effects = new Map<string, string[]>();
-  const operations = new Map<string, string[]>();
+  const effects = new Map<string, DeviceId[]>();
+  const operations = new Map<string, DeviceId[]>();
   for (const writes of body?.devices ?? []) {
     if (!ids.has(writes.device) || writes.put.length + writes.remove.length === 0) continue;
     await breathe();
@@ -38,14 +38,14 @@ export async function unreadEffects(
     const desired = await context.store.desiredDevice(writes.device);
     const trees = desired && (await context.goals.trees(desired, writes).catch(unlessInvalid));
     if (desired === undefined || trees === undefined) {
-      appendTo(effects, "the effects of this change are unknown", device.name);
+      appendTo(effects, "the effects of this change are unknown", device.id);
       continue;
     }
     const change = { device, desired, writes, ...trees };
-    for (const text of effectTexts(context, change)) appendTo(effects, text, device.name);
-    for (const text of operationTexts(context, change)) appendTo(operations, text, device.name);
+    for (const text of effectTexts(context, change)) appendTo(effects, text, device.id);
+    for (const text of operationTexts(context, change)) appendTo(operations, text, device.id);
   }
-  return unreadNotices(new Map([...effects, ...operations]));
+  return firstChanges(new Map([...effects, ...operations]));
 }
 
 function effectTexts(context: ServerContext, { device, before, after }: DesiredChange): readonly string[] {

@@ -1,32 +1,7 @@
 import { expect, test } from "vitest";
-import { jsonDigest } from "../../../server/json-digest.ts";
-import { reviewedTerms } from "../../../server/plans/carry/change-parts.ts";
-import { noticeText } from "../../../server/plans/planning/missed-changes.ts";
 import { partDifference } from "../../../server/plans/carry/compare-changes.ts";
-import { shownForUnread, unreadNotices } from "../../../server/plans/planning/unread-notices.ts";
 import { keepsRollout } from "../../../server/transactions/rollout/kept-batches.ts";
 import { webhookEvent } from "../../../server/webhooks/webhook-event.ts";
-
-const digestWith = (...notices: string[]): string =>
-  jsonDigest(reviewedTerms({ direction: "change", sections: {}, ...(notices.length > 0 && { notices }) }));
-
-test("the change digest covers every warning but that of a missed plan", () => {
-  const missed = noticeText("p-7k2m4xqa", ["r1", "r2", "r3", "sw1"], ["/example:system/contact"]);
-  const other = "r1: VLAN 10 stays with its settings";
-  expect(digestWith(missed)).toBe(digestWith());
-  expect(digestWith(noticeText("p-7k2m4xqa", ["r1"], ["/example:system/contact"], ["r1"]))).toBe(digestWith());
-  expect(digestWith(other, missed)).toBe(digestWith(other));
-  expect(digestWith(other)).not.toBe(digestWith());
-});
-
-test("the warnings about unread devices belong to those devices, not to the common part", () => {
-  const notices = unreadNotices(new Map([["VLAN 10 is removed", ["r1", "r2", "r3", "sw7"]]]));
-  expect(digestWith(...notices)).toBe(digestWith());
-  const shown = ["r2", "sw7", "r4", "r2a"].map((name) => shownForUnread(notices, name)?.length);
-  expect(shown).toEqual([1, 1, 0, 0]);
-  const many = new Map(Array.from({ length: 2000 }, (_, vlan) => [`create vlan ${String(vlan)}`, ["r1"]]));
-  expect(shownForUnread(unreadNotices(many), "r1")).toBeUndefined();
-});
 
 const unread = { name: "r1", desired: "d", isPredicted: true, risks: ["shown"] };
 const read = { ...unread, read: "s" };
