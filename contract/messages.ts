@@ -35,6 +35,8 @@ export interface ApproveArgs extends DecisionSource {
 export interface DecisionArgs extends DecisionSource {
   readonly actor: string;
   readonly comment: string | undefined;
+  /** Of a withdrawal: the id of the plan that was made in its place. */
+  readonly replacedBy?: string | undefined;
 }
 
 export interface ApplyArgs extends DecisionArgs {

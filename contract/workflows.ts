@@ -29,6 +29,7 @@ export const WorkflowName = {
   runUpkeep: "runUpkeep",
   previewProcedure: "previewProcedure",
   runProcedure: "runProcedure",
+  deliverChange: "deliverChange",
 } as const;
 
 /** Workflow ids are made of business ids, so that the same submission cannot run twice. */
@@ -50,6 +51,7 @@ export const workflowId = {
   runUpkeep: (task: string) => `schedule/${task}`,
   previewProcedure: (plan: string) => `preview/${plan}`,
   runProcedure: (plan: string) => `procedure/${plan}`,
+  deliverChange: (change: string) => `deliver/${change}`,
   rollOut: (attempt: string) => `rollout/${attempt}`,
 } as const;
 
@@ -205,6 +207,8 @@ export interface PlanAndApplyInput {
   readonly follows?: PlanLink | undefined;
   /** Set: skip planning and approval, and apply the stored plan to `source.devices`. */
   readonly retry?: PlanRetry | undefined;
+  /** Set: the plan is stored and waits, and Temporal has lost its workflow. */
+  readonly resumes?: true | undefined;
   /** Of a step of a procedure: the ids of the drained devices to check just before its transaction. */
   readonly drained?: List<string> | undefined;
 }

@@ -16,8 +16,9 @@ const TASKS = {
   "last-reads": { job: "save the last reads of running history", everyMs: 30_000, retryMs: [30_000, 120_000] },
   "expire-versions": { job: "delete expired running versions", everyMs: 3_600_000, retryMs: [60_000, 3_600_000] },
   "waiting-resources": { job: "plan waiting resources", everyMs: 2000, retryMs: [2000, 60_000] },
-  "approved-changes": { job: "watch an approved change", everyMs: 500, retryMs: [2000, 60_000] },
-  calendars: { job: "tell a plan of a changed calendar", everyMs: 1000, retryMs: [2000, 60_000] },
+  "approved-changes": { job: "signal the workflow of a change", everyMs: 500, retryMs: [2000, 60_000] },
+  "lost-workflows": { job: "check that a plan has its workflow", everyMs: 30_000, retryMs: [30_000, 60_000] },
+  calendars: { job: "tell a plan that it may start", everyMs: 1000, restFactor: 20, retryMs: [2000, 60_000] },
   procedures: { job: "report a halted procedure", everyMs: 1000, restFactor: 20, retryMs: [2000, 60_000] },
   compliance: { job: "check compliance", everyMs: 2000, restFactor: 4, retryMs: [60_000, 60_000] },
   "drift-checks": { job: "start drift checks", everyMs: 1000, retryMs: [2000, 10_000] },
@@ -38,6 +39,7 @@ const TASKS = {
 const CHANGING: ReadonlySet<keyof typeof TASKS> = new Set([
   "waiting-resources",
   "approved-changes",
+  "lost-workflows",
   "ci-reports",
   "source-sync",
 ]);

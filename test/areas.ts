@@ -231,11 +231,11 @@ export const AREAS: readonly Area[] = [
     name: "approvals",
     sources: [
       ...nouns("plans calendars policies"),
-      "{plan/approval,analysis/calendars,workflows/plan,services/teams}/**",
+      "{plan/approval,plan/lifecycle,analysis/calendars,workflows/plan,services/teams}/**",
     ],
     tests: [
       ...tests("pipeline", "calendar* carried-approvals changed-permissions consent follow-ups guards held-changes"),
-      ...tests("pipeline", "late-windows life-cycle-intents own-changes review-roles"),
+      ...tests("pipeline", "change-* late-windows life-cycle-intents own-changes review-roles start-gate"),
       ...tests("integration/activities", "concurrent-changes plan-*"),
       ...tests("integration/api", "api-plans many-plans"),
       ...tests("integration/pipeline", "pipeline-approvals"),
@@ -262,6 +262,7 @@ export const AREAS: readonly Area[] = [
     name: "model of the product",
     sources: [
       "server/{plans,changes,calendars,commits,services,pools,transactions}/**",
+      "plan/lifecycle/**",
       "services/{put,ownership,overrides,pools}/**",
       "workflows/plan/**",
     ],
@@ -272,7 +273,7 @@ export const AREAS: readonly Area[] = [
     name: "model of weeks",
     sources: [
       "server/{plans,calendars,procedures}/**",
-      "{plan/approval,analysis/calendars}/**",
+      "{plan/approval,plan/lifecycle,analysis/calendars}/**",
       "{plan,workflows}/procedure/**",
       "workflows/plan/**",
     ],

@@ -8,6 +8,7 @@ import { programArguments, runReported, withStore } from "./maintenance.ts";
 import { readPostgresSettings } from "./settings/postgres-settings.ts";
 import { writeIdentity } from "./temporal/directory-identity.ts";
 import { OPEN_PLAN_STATES } from "../contract/plan-state.ts";
+import { pendingChangeLines } from "../server/losses/pending-changes.ts";
 
 const [from] = programArguments();
 if (from === undefined) throw new Error("usage: restore-backup DIR");
@@ -50,9 +51,10 @@ await runReported(async () => {
       const openPlans = (await store.plans(OPEN_PLAN_STATES)).map(({ plan: { plan }, state }) => ({ plan, state }));
       lines.push("then find the changes since the backup: tenure drift --all");
       lines.push(...openPlans.map(({ plan, state }) => `plan ${plan} was ${state}; the server will end it`));
-      lines.push(REDO_ADVICE);
+      const pending = await pendingChangeLines(store);
+      lines.push(...pending, REDO_ADVICE);
       return {
-        value: { dataFolder, records, revision, secretKeys, findings, openPlans },
+        value: { dataFolder, records, revision, secretKeys, findings, openPlans, pending },
         text: lines.join("\n"),
         verdict: findings.length === 0 ? "sound" : "unsound",
       };

@@ -20,6 +20,7 @@ import { TaskQueue, siteQueue } from "../contract/temporal/task-queue.ts";
 import type { TransactionTiming } from "../contract/workflows/transaction.ts";
 import type { WatchActivities } from "../contract/workflows/drift-watch.ts";
 import { named } from "./display/ui-text.ts";
+import type { ChangeActivities } from "../contract/activities/change.ts";
 
 const TERMINAL: string[] = [
   FailureType.refused,
@@ -38,7 +39,7 @@ const TERMINAL: string[] = [
   "CancelledFailure",
 ];
 
-const control: ActivityOptions = {
+export const control: ActivityOptions = {
   taskQueue: TaskQueue.control,
   // A first import of a very large device takes minutes; the heartbeat notices a dead worker long before.
   startToCloseTimeout: "20 minutes",
@@ -92,6 +93,7 @@ const lockWait: ActivityOptions = {
 
 export const graph = proxyActivities<GraphActivities>(control);
 export const watchControl = proxyActivities<WatchActivities>(control);
+export const changeControl = proxyActivities<ChangeActivities>(control);
 export const stateControl = proxyActivities<StateControl>(control);
 export const locks = proxyActivities<LockActivities>(control);
 

@@ -19,7 +19,13 @@ import { answering } from "./uncancellable.ts";
 import { hasPatch } from "./patches.ts";
 
 /** These may start unsigned, from a schedule for example. They take no configuration, address or credentials as input. */
-const OPEN_WORKFLOWS: ReadonlySet<string> = new Set(["checkDrift", "watchDrift", "recoverTransaction", "runUpkeep"]);
+const OPEN_WORKFLOWS: ReadonlySet<string> = new Set([
+  "checkDrift",
+  "watchDrift",
+  "recoverTransaction",
+  "runUpkeep",
+  "deliverChange",
+]);
 
 /** The SDK's failure for an activity that the worker does not have. */
 const UNKNOWN_ACTIVITY = "NotFoundError";

@@ -3,6 +3,7 @@ export { addDevice, addDevices, probeDevice } from "./devices/add-device.ts";
 export { applyTransaction } from "./transaction/apply-transaction.ts";
 export { changeService } from "./plan/change-service.ts";
 export { checkDrift } from "./devices/check-drift.ts";
+export { deliverChange } from "./plan/deliver-change.ts";
 export { importDevices } from "./devices/import-devices.ts";
 export { planAndApply } from "./plan/plan-and-apply.ts";
 export { readState } from "./devices/read-state.ts";

@@ -27,6 +27,10 @@ import { openingSteps } from "../../server/calendars/opening-steps.ts";
 import { procedureSteps } from "../../server/procedures/procedure-steps.ts";
 import { compute } from "../../server/defects/compute.ts";
 import { requestedSubject } from "../../server/defects/requested-subject.ts";
+import { resumeSteps } from "../../server/plans/follow-ups/resume-plan.ts";
+import { changeSteps } from "../../server/plans/lifecycle/change-steps.ts";
+import type { RequestContext } from "../../server/request-context.ts";
+import type { ChangeActivities } from "../../contract/activities/change.ts";
 
 const runtime: StepRuntime = {
   activityId: () => Context.current().info.activityId,
@@ -48,13 +52,14 @@ export function createGraphActivities(context: ServerContext): GraphActivities {
     ...planSteps(context),
     ...approvalSteps(context, runtime),
     ...retrySteps(context),
+    ...resumeSteps(context),
     ...transactionSteps(context, runtime),
     ...rolloutSteps(context, runtime),
     ...hostGoalSteps(context),
     ...decommissionSteps(context),
     ...revisionSteps(context),
     ...listSteps(context.store),
-    ...openingSteps(context.store),
+    ...openingSteps(context),
     ...procedureSteps(context),
 
     /** The workflow polls through Temporal's retries. */
@@ -94,6 +99,10 @@ export function createGraphActivities(context: ServerContext): GraphActivities {
     // The revision of a plan belongs to its rollout.
     commitRevision: (request) => (request.cause.kind === "record" ? record(request) : others.commitRevision(request)),
   });
+}
+
+export function createChangeActivities(context: RequestContext): ChangeActivities {
+  return translated(beating(changeSteps(context)));
 }
 
 export function createLockActivities(options: LockOptions): LockActivities {

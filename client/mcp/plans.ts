@@ -91,15 +91,8 @@ function pending(data: object): Answer {
 }
 
 export async function planAnswer(api: ApiClient, detail: PlanDetail, query: PageQuery): Promise<Answer> {
-  const {
-    sections,
-    next: _commands,
-    workflowUrl: _url,
-    approvals: _approvals,
-    change: _change,
-    rejection,
-    ...plan
-  } = detail;
+  const { sections, next: _commands, workflowUrl: _url, approvals: _approvals, change, rejection, ...rest } = detail;
+  const plan = { ...rest, change: change && { id: change.id, status: change.status, plan: change.plan } };
   const review = await api.call("GET /v1/plans/:plan/review", { params: { plan: plan.plan }, query });
   const { summary, terms, breaks, foldedWarnings, above, offset, total, rows } = review;
   const warnings = foldedWarnings.map((each) => each.text);

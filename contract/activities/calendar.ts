@@ -9,7 +9,7 @@ export const CALENDAR_SIGNAL = "calendarChanged";
 /** Part of the answer to a plan's last approval. */
 export interface CalendarTerms {
   readonly hasCalendars?: true;
-  /** Only a calendar holds the plan. */
+  /** Only the gate holds the plan: a calendar, or an obstacle that passes. */
   readonly isDeferred?: true;
 }
 

@@ -6,10 +6,11 @@ import type { PlanLink, PlanOptions, Submission } from "../workflows.ts";
 import type { ApprovalWindow } from "../../plan/approval/approval-window.ts";
 import type { List } from "../list.ts";
 import type { NamedDevice } from "../workflows/fleet.ts";
-import type { PlannedDevices } from "../planned-devices.ts";
+import type { PlannedDevices, UnreadDevice } from "../planned-devices.ts";
 import type { PlanCaption } from "../workflows/apply-report.ts";
 import type { Reason } from "../../plan/review/reason.ts";
 import type { CalendarTerms } from "./calendar.ts";
+import type { TransactionDevice } from "../workflows/transaction.ts";
 
 export interface ProposalRequest {
   readonly submissionId: string;
@@ -113,7 +114,17 @@ export interface ReopenedPlan {
   readonly others: { readonly changed: number; readonly failed: number };
 }
 
+export interface WaitingPlan extends Pick<ReopenedPlan, "stored" | "body" | "keys" | "window"> {
+  readonly state: typeof PlanState.waiting | typeof PlanState.held;
+  readonly devices: List<TransactionDevice>;
+  readonly unreachable: List<UnreadDevice>;
+  /** Only the gate holds it. */
+  readonly isDeferred: boolean;
+}
+
 export interface PlanControl {
+  /** For a workflow that takes the place of a lost one. Refused unless the plan is waiting or held. */
+  waitingPlan(request: { readonly plan: string }): Promise<WaitingPlan>;
   /** Moves an aborted or partial plan back to `applying`. Refused if it cannot be retried. */
   reopenPlan(request: {
     readonly plan: string;

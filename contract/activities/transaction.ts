@@ -109,7 +109,8 @@ export type BaseVerdict =
   /** `serverTime` is given to a transaction, in epoch milliseconds. Releases up to 0.15 omit it. */
   | { readonly kind: "valid"; readonly serverTime?: number }
   | ({ readonly kind: "stale" } & Objections)
-  | ({ readonly kind: "paused" } & Objections);
+  /** `mayBeRetried`: the gate has stopped the revision of a per-device plan. */
+  | ({ readonly kind: "paused"; readonly mayBeRetried?: true } & Objections);
 
 export interface BaseQuestion {
   readonly transaction?: string;

@@ -8,7 +8,13 @@
  *     create vlans { vlan 40 }                ->   create vlan 40                           shares nothing
  */
 import type { Item } from "../../model/item.ts";
-import { type InstancePath, formatInstancePath, parentPathText, pathsAndAncestors } from "../../model/path.ts";
+import {
+  type InstancePath,
+  formatInstancePath,
+  parentPathText,
+  pathsAndAncestors,
+  isWithin,
+} from "../../model/path.ts";
 import { type DataNode, walkNode } from "../../model/tree.ts";
 import type { SealedValue } from "../../model/value.ts";
 import { type Operation, impliedDeletes } from "../operation.ts";
@@ -126,4 +132,14 @@ function membersOf(node: DataNode): ReadonlySet<number> | undefined {
     for (let member = Number(first); member <= Number(last); member += 1) members.add(member);
   }
   return members;
+}
+
+/** Whether a change of one list is at or below a change of the other. */
+export function overlap(a: readonly NodeChange[], b: readonly NodeChange[]): boolean {
+  return hasChangeWithin(a, b) || hasChangeWithin(b, a);
+}
+
+function hasChangeWithin(changes: readonly NodeChange[], outer: readonly NodeChange[]): boolean {
+  const roots = new Set(outer.map(({ path }) => path));
+  return changes.some(({ path }) => isWithin(path, roots));
 }

@@ -77,6 +77,7 @@ export async function connectTemporal(options: TemporalClientOptions): Promise<T
     isDown: () => liveness.isDown(),
     start: (request) => write(() => start(client, scope, request)),
     state: (id) => read(() => state(handle(id))),
+    closedAt: async (id) => (await read(() => handle(id).describe().catch(ignoreClosed)))?.closeTime?.getTime(),
     running: () => read(() => running(client, scope)),
     planningWorkflows: () =>
       liveness.read(() => within(QUERY_TIMEOUT_MS, () => running(client, scope, PLANNING))).catch(() => []),

@@ -9,6 +9,7 @@ import type { AddDeviceInput, AddDevicesInput } from "../../contract/workflows/i
 import type { RecoverTransactionInput, SaveDeviceInput } from "../../contract/workflows/transaction.ts";
 import type { WatchDriftInput } from "../../contract/workflows/drift-watch.ts";
 import type { PreviewProcedureInput } from "../../contract/activities/procedure.ts";
+import type { DeliverChangeInput } from "../../contract/activities/change.ts";
 
 interface WorkflowInputs {
   readonly recoverTransaction: RecoverTransactionInput;
@@ -23,6 +24,7 @@ interface WorkflowInputs {
   readonly changeService: ChangeServiceInput;
   readonly planAndApply: PlanAndApplyInput;
   readonly previewProcedure: PreviewProcedureInput;
+  readonly deliverChange: DeliverChangeInput;
 }
 
 /** `once`: this id runs a single time for ever. `after-close`: again, once the earlier run has ended. */
@@ -81,6 +83,8 @@ export interface TemporalPort {
   start(request: StartRequest): Promise<StartAnswer>;
   /** Undefined: no workflow of that id. */
   state(id: string): Promise<RunState | undefined>;
+  /** In epoch milliseconds. Undefined if the workflow is running or unknown. */
+  closedAt(id: string): Promise<number | undefined>;
   /** Does nothing if the workflow is closed or unknown. */
   signal(id: string, name: string): Promise<void>;
   /** Does nothing if the workflow is closed or unknown. */

@@ -6,8 +6,7 @@ import type { GraphStore } from "../../graph/store.ts";
 import type { OpenDevice } from "../../graph/transactions/transaction-journal.ts";
 import { ANY_TIME, type ApprovalWindow } from "../../plan/approval/approval-window.ts";
 import type { Reason } from "../../plan/review/reason.ts";
-import type { PendingWrites } from "../plans/pending-change.ts";
-import { planWindow } from "../plans/stored-plan.ts";
+import type { PendingWrites, PendingStart } from "../plans/pending-change.ts";
 import { restrictedDevices } from "./restrictions.ts";
 import { allowedSpan, earliest, neverOpen, planSchedule, separateSlots } from "./schedule.ts";
 import { noWindow, outsideWindow } from "./schedule-text.ts";
@@ -39,20 +38,26 @@ async function closedDevices(store: GraphStore, plan: string, ids: readonly stri
   return separateSlots(closed, allowedSpan(ANY_TIME, now)).map((slot) => outsideWindow(plan, slot, now));
 }
 
-export type StartVerdict = { readonly kind: "open" } | { readonly kind: "closed" | "never"; readonly reason: Reason };
+/** A per-device plan that has started waits for the window of each device by itself. */
+export async function closedAtStart(store: GraphStore, start: PendingStart): Promise<readonly Reason[]> {
+  const { view, trigger, window, only } = start;
+  const reason = await closedCalendar(store, view.plan, window, only);
+  const hasStarted = view.plan.policy === "per-device" && (trigger === "retry" || trigger === "revision");
+  return reason === undefined || (hasStarted && reason.code === "outside-window") ? [] : [reason];
+}
 
-/** Could the plan, or its retry on `only`, start now? `window` replaces that of its recorded approvals. */
-export async function startVerdict(
+/** Why the plan, or its retry on `only`, cannot start now: `outside-window`, or `no-window` if it never can. */
+export async function closedCalendar(
   store: GraphStore,
   plan: PlanRecord,
-  { window, only }: { readonly window?: ApprovalWindow; readonly only?: readonly string[] } = {},
-): Promise<StartVerdict> {
+  window: ApprovalWindow,
+  only?: readonly string[],
+): Promise<Reason | undefined> {
   const now = Date.now();
-  const within = allowedSpan(window ?? (await planWindow(store, plan.plan)), now);
+  const within = allowedSpan(window, now);
   const schedule = await planSchedule(store, plan, within, only);
   const never = neverOpen(schedule);
-  if (never !== undefined) return { kind: "never", reason: noWindow(plan.plan, never, within) };
+  if (never !== undefined) return noWindow(plan.plan, never, within);
   const first = earliest(schedule[0]);
-  if (first === undefined || first.span.from <= now) return { kind: "open" };
-  return { kind: "closed", reason: outsideWindow(plan.plan, first, now) };
+  return first === undefined || first.span.from <= now ? undefined : outsideWindow(plan.plan, first, now);
 }

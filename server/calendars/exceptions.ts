@@ -7,16 +7,15 @@ import { groupsOf } from "../../plan/approval/approval-policy.ts";
 import { utcText } from "../../plan/approval/approval-window.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 import { forbidden } from "../identity/caller.ts";
-import { automaticSuccessor } from "../plans/carry/carry-decisions.ts";
-import { latePlans } from "../plans/carry/owed-changes.ts";
 import { findPlan } from "../plans/find-plan.ts";
-import { isUndecided } from "../plans/plan-views.ts";
 import type { RequestContext } from "../request-context.ts";
 import { conflict } from "../request-error.ts";
 import { EXCEPTION, EXCEPTION_MS, exceptionSubject, restrictionsOf } from "./restrictions.ts";
 import { writtenDevices } from "./schedule.ts";
 import type { StoredCalendar } from "./stored-calendars.ts";
 import { wakePlan } from "./wake-plans.ts";
+import { automaticSuccessor, latePlansOf } from "../plans/lifecycle/plan-questions.ts";
+import { isUndecided } from "../../plan/lifecycle/change.ts";
 
 const RETRYABLE: readonly PlanState[] = [PlanState.aborted, PlanState.partial];
 
@@ -28,7 +27,7 @@ export async function grantException(
 ): Promise<ExceptionAnswer> {
   const { store } = context;
   const view = await findPlan(store, plan);
-  const remedy = await exceptionsInstead(store, plan);
+  const remedy = await exceptionsInstead(store, view);
   if (FINAL_PLAN_STATES.has(view.state) && !RETRYABLE.includes(view.state))
     throw conflict("wrong-state", `plan ${plan} is ${view.state}`, remedy ?? `tenure plan show ${plan}`);
   const calendars = restrictionsOf(await writtenDevices(store, view.plan)).map(({ calendar }) => calendar);
@@ -70,11 +69,11 @@ export async function grantException(
 }
 
 /** Names the plans in which Tenure continues the change. An exception never passes to them. */
-async function exceptionsInstead(store: GraphStore, plan: string): Promise<string | undefined> {
-  const successor = await automaticSuccessor(store, plan);
+async function exceptionsInstead(store: GraphStore, view: PlanView): Promise<string | undefined> {
+  const successor = await automaticSuccessor(store, view);
   if (successor !== undefined)
     return `its change continues as plan ${successor}: tenure plan except ${successor} --reason TEXT`;
-  const late = (await latePlans(store, plan)).filter(isUndecided).map((each) => each.plan.plan);
+  const late = (await latePlansOf(store, view)).filter(isUndecided).map(({ id }) => id);
   return late.length === 0 ? undefined : `the plan of each late device needs its own exception: ${namesText(late)}`;
 }
 

@@ -5,12 +5,16 @@ import type { GraphStore } from "../../graph/store.ts";
 import { planWindow } from "../plans/stored-plan.ts";
 import { RefusedError } from "../refused-error.ts";
 import { restrictedDevices } from "./restrictions.ts";
-import { type OpenSlot, allowedSpan, earliest, neverOpen, planSchedule, separateSlots } from "./schedule.ts";
+import { type OpenSlot, allowedSpan, earliest, planSchedule, separateSlots } from "./schedule.ts";
 import { endOf, missedWindow, noWindow, slotText } from "./schedule-text.ts";
-import { noteQuestion } from "./wake-plans.ts";
+import { noteQuestion, noteObstacle } from "./wake-plans.ts";
 import type { PlanView } from "../../graph/reads.ts";
+import { mayStart, obstacleText } from "../plans/start-gate.ts";
+import type { GoalContext } from "../plans/staleness/changed-goals.ts";
+import { LATEST_TIME } from "../../plan/approval/approval-window.ts";
 
-export function openingSteps(store: GraphStore): CalendarActivities {
+export function openingSteps(context: GoalContext): CalendarActivities {
+  const { store } = context;
   return {
     async planOpening({ plan, closesAt }) {
       const view = await askingPlan(store, plan);
@@ -21,12 +25,17 @@ export function openingSteps(store: GraphStore): CalendarActivities {
       const end = closesAt ?? earliest((await planSchedule(store, view.plan, due))[0])?.span.until;
       if (end !== undefined && end <= now) return missed(plan, end);
 
-      const within = allowedSpan(window, now);
-      const schedule = await planSchedule(store, view.plan, within);
-      const never = neverOpen(schedule);
-      if (never !== undefined) return { kind: "ended", reason: noWindow(plan, never, within) };
-      const first = earliest(schedule[0]);
-      return first === undefined || first.span.from <= now ? { kind: "open" } : closed(first, now);
+      const start = await mayStart(context, view, { trigger: "schedule" });
+      if (start.kind === "start") return { kind: "open" };
+      const { reason } = start;
+      if (reason.code === "no-window") return { kind: "ended", reason };
+      // Its preflight or its revision aborts it, so that it can be retried.
+      if (start.kind === "refuse") return { kind: "open" };
+      const first = earliest((await planSchedule(store, view.plan, allowedSpan(window, now)))[0]);
+      if (first !== undefined && first.span.from > now) return closed(first, now);
+      noteObstacle(store, plan);
+      const closes = end ?? window.until ?? LATEST_TIME;
+      return { kind: "closed", waitMs: closes - now, closesAt: closes, waitsFor: obstacleText(reason) };
     },
 
     async batchOpening({ plan, closesAt, queue, next }) {

@@ -6,13 +6,12 @@ import type { GraphStore } from "../../graph/store.ts";
 import { hasExpired, heldText } from "../../plan/approval/approval-window.ts";
 import { reasonsLine } from "../../plan/review/reason.ts";
 import { namesText } from "../../plan/text/value-text.ts";
-import { carriedOverFrom } from "../plans/holds/awaited-approvals.ts";
-import { planWindow } from "../plans/stored-plan.ts";
+import { planWindow, isDeferred } from "../plans/stored-plan.ts";
 import { EXCEPTION, exceptionSubject } from "./restrictions.ts";
 import { type Slot, allowedSpan, earliest, isStatedWindow, neverOpen, planSchedule } from "./schedule.ts";
 import { calendarNames, endOf, noWindow, slotText } from "./schedule-text.ts";
 import { storedCalendars } from "./stored-calendars.ts";
-import { isDeferred } from "./wake-plans.ts";
+import { awaitsCarriedApprovals } from "../plans/lifecycle/plan-questions.ts";
 
 type SlotView = NonNullable<PlanDetail["schedule"]>[number];
 
@@ -21,7 +20,8 @@ const SHOWN_SLOTS = 50;
 
 /** What a held plan waits for. A replacement has the window of the approvals that it is about to get. */
 export async function heldFor(store: GraphStore, view: PlanView): Promise<string> {
-  const window = await planWindow(store, (await carriedOverFrom(store, view)) ?? view.plan.plan);
+  const { plan, follows = plan } = view.plan;
+  const window = await planWindow(store, (await awaitsCarriedApprovals(store, view)) ? follows : plan);
   const now = Date.now();
   const within = allowedSpan(window, now);
   const schedule = hasExpired(window, now) ? [] : await planSchedule(store, view.plan, within);

@@ -1,4 +1,4 @@
-/** Signals the plans whose calendars have changed. A lost signal cannot cause a write, because the guard decides. */
+/** Signals the plans whose calendars have changed, or whose obstacle may have passed. A lost signal cannot cause a write, because the guard decides. */
 import { CALENDAR_SIGNAL } from "../../contract/activities/calendar.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import { workflowId } from "../../contract/workflows.ts";
@@ -6,11 +6,12 @@ import { digestOf } from "../../graph/canonical-json.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { planContents } from "../plans/stored-plan.ts";
+import { planContents, planWindow } from "../plans/stored-plan.ts";
 import type { RequestContext } from "../request-context.ts";
 import { restrictedDevices } from "./restrictions.ts";
 import { storedCalendars } from "./stored-calendars.ts";
 import { getOrCreate } from "../../model/grouped.ts";
+import { mayStart } from "../plans/start-gate.ts";
 
 const STARTING: readonly PlanState[] = [PlanState.held, PlanState.applying];
 const UNRESTRICTED = "";
@@ -24,6 +25,8 @@ interface Told {
   readonly inputs?: string;
   /** The `restrictionKey` that its workflow knows. */
   readonly restrictions: string;
+  /** It waits for a pause or a reservation to end. */
+  readonly hasObstacle?: true;
 }
 
 const toldPlans = new WeakMap<GraphStore, Map<string, Told>>();
@@ -37,6 +40,11 @@ export async function noteQuestion(store: GraphStore, view: PlanView): Promise<v
   toldOf(store).set(view.plan.plan, { restrictions: await restrictionKey(store, view) });
 }
 
+/** Call it after `noteQuestion`, if the answer is to wait for something other than a calendar. */
+export function noteObstacle(store: GraphStore, plan: string): void {
+  toldOf(store).set(plan, { restrictions: UNRESTRICTED, ...toldOf(store).get(plan), hasObstacle: true });
+}
+
 /** Returns the function that stops it. */
 export function watchCalendars(context: RequestContext): () => Promise<void> {
   const { store, tasks } = context;
@@ -44,9 +52,16 @@ export function watchCalendars(context: RequestContext): () => Promise<void> {
   async function tell(view: PlanView, inputs: string): Promise<void> {
     const { plan } = view.plan;
     const restrictions = await restrictionKey(store, view);
-    const known = told.get(plan)?.restrictions ?? ((await isDeferred(store, view)) ? undefined : UNRESTRICTED);
+    const known = told.get(plan)?.restrictions ?? ((await mayWaitAtGate(store, view)) ? undefined : UNRESTRICTED);
     if (restrictions !== known) await wakePlan(context, plan);
-    told.set(plan, { inputs, restrictions });
+    told.set(plan, { ...told.get(plan), inputs, restrictions });
+  }
+
+  async function tellIfFree(view: PlanView): Promise<void> {
+    const { plan } = view.plan;
+    if (view.state !== PlanState.held || (await mayStart(context, view, { trigger: "schedule" })).kind === "wait")
+      return;
+    await wakePlan(context, plan);
   }
   return tasks.start("calendars", async ({ attempt }) => {
     const views = await store.plans(STARTING);
@@ -56,6 +71,8 @@ export function watchCalendars(context: RequestContext): () => Promise<void> {
     const inputs = await inputsKey(store);
     for (const view of views.filter(({ plan }) => told.get(plan.plan)?.inputs !== inputs))
       await attempt(view.plan.plan, () => tell(view, inputs));
+    for (const view of views.filter(({ plan }) => told.get(plan.plan)?.hasObstacle))
+      await attempt(`${view.plan.plan} obstacle`, () => tellIfFree(view));
   }).stop;
 }
 
@@ -73,10 +90,10 @@ async function inputsKey(store: GraphStore): Promise<string> {
   return [...calendars, inventory].join();
 }
 
-/** Held by a calendar, and by no approver. */
-export async function isDeferred(store: GraphStore, { plan, state }: PlanView): Promise<boolean> {
-  if (state !== PlanState.held) return false;
-  return (await store.approvals(plan.plan)).every((each) => each.kind !== "approval" || each.hold === "start");
+/** Its time has come. After a restart, the server does not know what its workflow was told. */
+async function mayWaitAtGate(store: GraphStore, { plan, state }: PlanView): Promise<boolean> {
+  const { at = 0, start } = await planWindow(store, plan.plan);
+  return state === PlanState.held && start === "automatic" && at <= Date.now();
 }
 
 async function restrictionKey(store: GraphStore, { plan }: PlanView): Promise<string> {

@@ -3,11 +3,11 @@ import type { CiApplyRequest } from "../../contract/api/ci/requests.ts";
 import type { PlanRecord } from "../../graph/journal/plan-record.ts";
 import { decryptedSubmission } from "../changes/stored-submission.ts";
 import { unmetHolds } from "../plans/holds/holds.ts";
-import { isUndecided } from "../plans/plan-views.ts";
 import { planParts } from "../plans/stored-plan.ts";
 import { type DocumentDigests, documentDigests, keepsDocuments } from "../commits/separate/document-digests.ts";
 import { heldIn } from "./branch-history.ts";
 import type { CiContext } from "./ci-context.ts";
+import { isUndecided } from "../../plan/lifecycle/change.ts";
 
 /** The plans of holds and missed commits whose changed documents are the same in this content. Undefined if there is none. */
 export async function keptHolds(

@@ -6,7 +6,6 @@ import { laterCommitText, supersede, supersededText } from "../commits/supersede
 import type { PullRequest } from "../forges/forge.ts";
 import { decide } from "../plans/decisions/decide.ts";
 import { reviewOf } from "../plans/plan-review.ts";
-import { isOpen, isUndecided } from "../plans/plan-views.ts";
 import { mergeBlockers, releaseIfReverted, writtenPlans } from "./applied-pulls.ts";
 import { appliedCommits, applyJobs, separateIds } from "./branch-history.ts";
 import { jsonDigest } from "../json-digest.ts";
@@ -20,14 +19,14 @@ import { approvedHold } from "../plans/holds/holds.ts";
 import { plannedSetLines } from "../plans/render-plan.ts";
 import { hasOtherTerms } from "./terms/job-terms.ts";
 import { missedWindow } from "./terms/stated-window.ts";
-import { stopCarrying } from "../plans/carry/carry-decisions.ts";
-import { latePlans } from "../plans/carry/owed-changes.ts";
-import { setMark } from "../plans/carry/plan-marks.ts";
 import { type Delivery, awaitsLateOutcome, deliveryOf } from "./outcomes/delivery.ts";
 import { holdFacts, planFacts } from "./outcomes/job-facts.ts";
 import { sentLater } from "./outcomes/sent-later.ts";
 import { procedureJobs } from "./procedures/procedure-jobs.ts";
 import { awaitedStep } from "./procedures/procedure-lines.ts";
+import { lateDevicesOf, latePlansOf } from "../plans/lifecycle/plan-questions.ts";
+import { recordFact } from "../../graph/plans/plan-facts.ts";
+import { isOpen, isUndecided } from "../../plan/lifecycle/change.ts";
 
 /** With `polls`, an open pull request is read again. */
 export async function reportJob(context: CiContext, job: CiJob, polls: boolean): Promise<void> {
@@ -71,10 +70,10 @@ async function reportOutcome(
   if (delivery === undefined && (await awaitsLateOutcome(store, view))) return undefined;
   const { sentBy, isExpected } = delivery === undefined && !mayBeMerged ? await sentLater(context, job, view) : {};
   const missed = view.state === PlanState.waiting && view.plan.plan === result.plan ? missedWindow(job) : undefined;
-  if (missed !== undefined) await setMark(store, view.plan.plan, "Missed", missed);
+  if (missed !== undefined) await recordFact(store, view.plan.plan, "Missed", missed);
   const hold = await holdFacts(context, view);
   const facts: PlanFacts = {
-    ...(await planFacts(store, view, chain.slice(0, -1))),
+    ...(await planFacts(context, view, chain.slice(0, -1))),
     ...(delivery && mayBeMerged ? await beforeMerge(context, job, view, delivery) : delivery),
     ...hold,
     held: hold.held ?? missed,
@@ -179,11 +178,14 @@ async function wasHeld(context: CiContext, job: CiJob, chain: readonly PlanView[
 }
 
 /** A plan that a calendar holds has the approvals already, so it must be withdrawn. */
-async function stopLateDevices(context: CiContext, { plan: { plan, author } }: PlanView): Promise<void> {
-  await stopCarrying(context.store, plan, "closing its pull request");
+async function stopLateDevices(context: CiContext, view: PlanView): Promise<void> {
+  const { store } = context;
+  const { plan, author } = view.plan;
+  if ((await lateDevicesOf(store, view)).length > 0)
+    await recordFact(store, plan, "Stopped", "cancelled by closing its pull request");
   const args = { actor: author, comment: "its pull request was closed" };
-  for (const late of (await latePlans(context.store, plan)).filter(isUndecided))
-    if (late.plan.isAutomatic) await decide(context, late.plan.plan, { name: "withdraw", args });
+  for (const late of (await latePlansOf(store, view)).filter(isUndecided))
+    if (late.isAutomatic) await decide(context, late.id, { name: "withdraw", args });
 }
 
 /** `plans` are the job's own. If one has a hold, a later commit that has a plan has decided about it already. */

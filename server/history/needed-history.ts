@@ -5,14 +5,14 @@ import { openedAt } from "../../graph/plans/plan-view.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import { isStoreError } from "../../graph/store-error.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { hasExpired } from "../../plan/approval/approval-window.ts";
-import { approvalsOf, mayBeCarried } from "../plans/carry/lasting-approvals.ts";
-import { owedChanges } from "../plans/carry/owed-changes.ts";
-import { isReplaced } from "../plans/carry/stale-changes.ts";
-import { committedRevision, planContents, planWindow, unlessPruned } from "../plans/stored-plan.ts";
+import { committedRevision, planContents, unlessPruned } from "../plans/stored-plan.ts";
 import { allInEffect } from "../procedures/in-effect.ts";
 import { readRun } from "../procedures/run/procedure-run.ts";
 import { requestOf } from "../procedures/stored-procedure.ts";
+import { approvalsOf, readChange } from "../plans/lifecycle/read-change.ts";
+import { lateDevicesOf, mayBeCarried } from "../plans/lifecycle/plan-questions.ts";
+import { currentPlan, isOpen } from "../../plan/lifecycle/change.ts";
+import { statusOf } from "../../plan/lifecycle/status.ts";
 
 interface Basis {
   readonly revision: number;
@@ -31,6 +31,8 @@ const MAY_GO_ON: readonly PlanState[] = [
   PlanState.applying,
   PlanState.stale,
   PlanState.partial,
+  PlanState.aborted,
+  PlanState.expired,
 ];
 
 /** For each change, the oldest revision that it needs and that still exists. */
@@ -50,14 +52,17 @@ export async function neededHistory(store: GraphStore): Promise<readonly History
 
 async function isUnfinished(store: GraphStore, view: PlanView): Promise<boolean> {
   const { plan, isProcedure } = view.plan;
-  if (view.state === PlanState.stale) return awaitsReplacement(store, view);
-  if (view.state !== PlanState.partial) return (await approvalsOf(store, plan)).length > 0;
-  return isProcedure ? isHalfDone(store, view) : (await owedChanges(store, view)).length > 0;
+  if (isOpen(view)) return (await approvalsOf(store, plan)).length > 0;
+  const change = await readChange(store, view);
+  if (currentPlan(change).id === plan && statusOf(change, { now: Date.now() }).status === "cancelled")
+    return isProcedure === true && (await hasDrainedDevice(store, view));
+  if (view.state !== PlanState.partial) return currentPlan(change).id === plan;
+  return isProcedure ? isHalfDone(store, view) : (await lateDevicesOf(store, view)).length > 0;
 }
 
-async function awaitsReplacement(store: GraphStore, view: PlanView): Promise<boolean> {
-  if (!(await mayBeCarried(store, view)) || (await isReplaced(store, view))) return false;
-  return !hasExpired(await planWindow(store, view.plan.plan), Date.now());
+async function hasDrainedDevice(store: GraphStore, view: PlanView): Promise<boolean> {
+  const run = (await isHalfDone(store, view)) ? await readRun(store, view) : undefined;
+  return run !== undefined && (await allInEffect(store, run)).some(({ isTemporary }) => isTemporary);
 }
 
 /** A stopped procedure stays partial, also after other plans have finished or undone its steps. */

@@ -16,6 +16,7 @@ import { REDO_ADVICE } from "./loss-alert.ts";
 import { afterLoss, handOverPlan } from "./lost-plans.ts";
 import { noticePlanAhead } from "./workflow-ahead.ts";
 import { OPEN_PLAN_STATES } from "../../contract/plan-state.ts";
+import { pendingChangeLines } from "./pending-changes.ts";
 
 const NOT_READ = {
   type: IN_SYNC,
@@ -64,7 +65,8 @@ export class LossService {
       if (loss === undefined) throw conflict("wrong-state", "no loss of data is waiting to be accepted");
       await this.#report();
       const plans = await this.#accept(loss, actor, comment);
-      return { lost: loss.evidence, advice: REDO_ADVICE, plans, run: await this.#checkDevices() };
+      const pending = await pendingChangeLines(this.#context.store);
+      return { lost: loss.evidence, advice: REDO_ADVICE, plans, pending, run: await this.#checkDevices() };
     });
   }
 

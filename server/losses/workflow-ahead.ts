@@ -7,8 +7,8 @@ import type { ApplyTransactionResult } from "../../contract/workflows/transactio
 import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { TemporalPort } from "../../runtime/temporal/temporal-port.ts";
-import { isOpen, isUndecided } from "../plans/plan-views.ts";
 import { planContents } from "../plans/stored-plan.ts";
+import { isOpen, isUndecided } from "../../plan/lifecycle/change.ts";
 
 export type LossStore = Pick<GraphStore, "transactions" | "losses" | "decision">;
 

@@ -7,8 +7,8 @@ import type { Repository } from "../commits/repositories.ts";
 import { isDefect } from "../defect.ts";
 import { isForgeError } from "../forges/forge-error.ts";
 import type { Forge, TitledCommit } from "../forges/forge.ts";
-import { isOpen } from "../plans/plan-views.ts";
 import { type KnownOrigin, baseCommit, earlyPull, mergedJobs } from "./known-origins.ts";
+import { isOpen } from "../../plan/lifecycle/change.ts";
 
 export interface BranchReading {
   readonly head: string;

@@ -23,7 +23,14 @@ import { refuseUnknownTeams } from "./consent/unknown-team.ts";
 import type { GoalContext } from "./staleness/changed-goals.ts";
 import { unreadableDefinitions } from "../secrets/unreadable-definitions.ts";
 import type { Reason } from "../../plan/review/reason.ts";
-import type { OpenedPlan, PendingChange, PendingWrites, PlannedChange, PreparedDocuments } from "./pending-change.ts";
+import type {
+  OpenedPlan,
+  PendingChange,
+  PendingWrites,
+  PlannedChange,
+  PreparedDocuments,
+  PendingStart,
+} from "./pending-change.ts";
 import type { WriteKind } from "../../contract/transaction-record.ts";
 import type { OpenDevice } from "../../graph/transactions/transaction-journal.ts";
 import { refuseOperations } from "../changes/ownership-only.ts";
@@ -37,16 +44,19 @@ import { refuseUnguardedManagement, refuseUnmatchedLines, refuseUnsafeTest } fro
 import { refuseUnusedChecks } from "./planning/target-checks.ts";
 import { unusableProfiles } from "./planning/unusable-profiles.ts";
 import { validationInputs, validationStaleness } from "./staleness/changed-validation.ts";
-import { heldChanges } from "./holds/held-changes.ts";
+import { heldChanges, heldChangesOf } from "./holds/held-changes.ts";
 import { refuseUnusableRules, unusableRules } from "../policies/unusable-validation-rules.ts";
 import { refuseIdleCanary } from "../transactions/rollout/rollout-terms.ts";
 import { impactStaleness } from "./staleness/raised-impact.ts";
 import { commandStaleness } from "./staleness/changed-commands.ts";
 import { refuseIneffectiveRevert } from "./holds/contradicted-holds.ts";
 import { refuseWithoutSpace, spaceReasons } from "../disk/new-work.ts";
-import { closedAtFence, closedInPreflight } from "../calendars/calendar-guard.ts";
-import { reservedReasons } from "../procedures/run/reservations.ts";
+import { closedAtFence, closedInPreflight, closedAtStart } from "../calendars/calendar-guard.ts";
+import { reservedReasons, reservedAtStart } from "../procedures/run/reservations.ts";
 import { refuseUnsafeStep } from "../procedures/run/step-guard.ts";
+import { sectionsInUse } from "../dialects/present-section.ts";
+import { writtenSections } from "./stored-plan.ts";
+import { lapsedApprovals } from "./decisions/approver-standing.ts";
 
 type Reasons = Promise<readonly Reason[]>;
 
@@ -71,6 +81,8 @@ interface Guard {
   readonly inputs?: (context: GoalContext) => Promise<string>;
   /** Why every plan for this device is stale. Asked when a preview or a plan is shown, and in preflight. */
   readonly deviceStaleBecause?: (store: GraphStore, device: string) => Reasons;
+  /** Why the plan may not start. Only the gate asks, for every way to start. The code of a reason says whether it passes. */
+  readonly stopsStart?: (context: GoalContext, start: PendingStart) => Reasons;
   /** Why the writes must wait, each with its remedy. Asked when a preview or a plan is shown, and in preflight. */
   readonly blockedBy?: (context: GoalContext, pending: PendingWrites) => Reasons;
   /** A plan that this guard blocks already is refused instead of stored. */
@@ -86,6 +98,7 @@ const GUARDS: Readonly<Record<string, Guard>> = {
   // No `stopsWrite`: a transaction that has passed preflight may use the reserve.
   diskSpace: {
     refuse: ({ store }) => refuseWithoutSpace(store),
+    stopsStart: ({ store }, start) => Promise.resolve(waitsByItself(start) ? spaceReasons(store) : []),
     blockedBy: ({ store }) => Promise.resolve(spaceReasons(store)),
   },
   secretsKey: {
@@ -109,6 +122,12 @@ const GUARDS: Readonly<Record<string, Guard>> = {
   },
   // Teams, and the other rules of the approval policy. `planRequirement` fixes what they need when a plan is stored.
   approvals: { refuse: refuseUnknownTeams, staleBecause: raisedRequirement, inputs: requirementInputs },
+  approvers: {
+    async staleBecause(context, { plan }) {
+      const view = plan && (await context.store.plan(plan.record.plan));
+      return view === undefined ? [] : lapsedApprovals(context, view);
+    },
+  },
   compliance: {
     assume: (context, change, request) => withCompliance(context, request?.submission, change),
     staleBecause: async (context, { body }) => (body === undefined ? [] : complianceStaleness(context, body)),
@@ -143,13 +162,15 @@ const GUARDS: Readonly<Record<string, Guard>> = {
   profilePaths: { blockedBy: unusableProfiles },
   impact: { staleBecause: impactStaleness },
   canaries: { refusePlanned: ({ store }, { request }) => refuseIdleCanary(store, request) },
-  // Each approval asks too, with `heldChangesOf`.
-  holds: { refusePlanned: refuseIneffectiveRevert, blockedBy: heldChanges },
-  // Each approval, `plan apply` and retry asks too, with `startVerdict`.
-  calendars: { blockedBy: ({ store }, pending) => closedInPreflight(store, pending), stopsWrite: closedAtFence },
-  // An approval that would start a plan asks too, with `reservedAtStart`.
+  holds: { refusePlanned: refuseIneffectiveRevert, stopsStart: heldChangesOf, blockedBy: heldChanges },
+  calendars: {
+    stopsStart: ({ store }, start) => closedAtStart(store, start),
+    blockedBy: ({ store }, pending) => closedInPreflight(store, pending),
+    stopsWrite: closedAtFence,
+  },
   procedures: {
     refusePlanned: ({ store }, planned) => refuseUnsafeStep(store, planned),
+    stopsStart: reservedAtStart,
     blockedBy: (context, { plan, writes }) =>
       reservedReasons(
         context,
@@ -164,10 +185,23 @@ const GUARDS: Readonly<Record<string, Guard>> = {
       if (reasons.length > 0) throw refusedBecause(reasons, "cannot rename: ");
     },
     staleBecause: ({ store }, { body }) => pausedRenames(store, body),
+    stopsStart: pausedAtStart,
     blockedBy: ({ store }, { writes }) => pausedReasons(store, writes),
     stopsWrite: (store, { progress }) => pausedReasons(store, [progress]),
   },
 };
+
+/** Any other start goes on to preflight, which aborts it or waits as `--wait-for-devices` asks. */
+function waitsByItself({ trigger, isLasting, isDue }: PendingStart): boolean {
+  return isLasting && isDue && (trigger === "approval" || trigger === "schedule");
+}
+
+/** In a per-device plan, a pause concerns only its device. */
+async function pausedAtStart(context: GoalContext, start: PendingStart): Reasons {
+  const { plan } = start.view;
+  if (!waitsByItself(start) || plan.policy === "per-device") return [];
+  return pausedReasons(context.store, await sectionsInUse(context, await writtenSections(context.store, plan)));
+}
 
 export const admit: Compiled<Promise<CompiledSubmission>> = async (context, compiled, request) => {
   let change = compiled;
@@ -214,6 +248,10 @@ export function staleBecause(
 
 export function deviceStaleBecause(store: GraphStore, device: string): Reasons {
   return askAll((guard) => guard.deviceStaleBecause?.(store, device));
+}
+
+export function startStoppedBy(context: GoalContext, start: PendingStart): Reasons {
+  return askAll((guard) => guard.stopsStart?.(context, start));
 }
 
 export function blockedBy(context: GoalContext, pending: PendingWrites): Reasons {

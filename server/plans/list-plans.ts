@@ -10,6 +10,7 @@ import { BY_AUTHOR, BY_DEVICE, BY_SERVICE } from "./groups/groupings.ts";
 import { inCreationOrder } from "../../graph/plans/plan-view.ts";
 import { inGroups } from "../in-groups.ts";
 import { OPEN_PLAN_STATES, type PlanState } from "../../contract/plan-state.ts";
+import { changeReader } from "./lifecycle/change-views.ts";
 
 type ListedClass = PlanState | "all";
 
@@ -27,7 +28,8 @@ export async function listPlans(context: RequestContext, filter: PlanFilter): Pr
   const classes: readonly ListedClass[] = state === "open" ? OPEN_PLAN_STATES : [state ?? "all"];
   const criteria = await criteriaOf(context, filter);
   const found = await Promise.all(classes.map((among) => newestMatches(context, among, criteria, limit)));
-  return inGroups(inCreationOrder(found.flat()).slice(-limit), (view) => planLine(context, view));
+  const read = changeReader(context);
+  return inGroups(inCreationOrder(found.flat()).slice(-limit), (view) => planLine(context, view, read));
 }
 
 export async function countPlans(context: RequestContext, device: string | undefined): Promise<number> {

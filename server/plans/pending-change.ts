@@ -7,6 +7,8 @@ import type { SectionRisk } from "../../plan/text/write-text.ts";
 import type { RevisionBody } from "../../services/desired-state.ts";
 import type { PlannedWrites } from "../transactions/paused-writes.ts";
 import type { Moment } from "../../graph/plans/plan-view.ts";
+import type { PlanView } from "../../graph/reads.ts";
+import type { ApprovalWindow, Condition } from "../../plan/approval/approval-window.ts";
 
 /** The digests of documents that earlier steps of a workflow made. */
 export interface PreparedDocuments {
@@ -55,4 +57,21 @@ export interface PendingWrites {
   readonly writes: readonly PlannedWrites[];
   /** They are about to be sent. */
   readonly isPreflight?: true;
+}
+
+/** `schedule`: its time has come, or what it waited for has ended. `revision`: a per-device plan changes desired state. */
+export type Trigger = "approval" | "apply" | "schedule" | "retry" | "revision";
+
+export interface PendingStart {
+  readonly view: PlanView;
+  readonly trigger: Trigger;
+  /** Of its approvals, with the one that is being given. */
+  readonly window: ApprovalWindow;
+  /** Of the approval that is being given. */
+  readonly condition: Condition | undefined;
+  readonly isLasting: boolean;
+  /** False for an approval after which the plan waits for another, for a time or for `plan apply`. */
+  readonly isDue: boolean;
+  /** The ids of the devices of a retry. */
+  readonly only: readonly string[] | undefined;
 }

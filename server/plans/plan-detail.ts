@@ -7,7 +7,7 @@ import { knownBlockers, notChecked } from "./known-blockers.ts";
 import { moveWarnings } from "./moved-services.ts";
 import { isLarge, reviewOf } from "./plan-review.ts";
 import { readHeader, sectionFacts } from "./plan-document.ts";
-import { isOpen, isUndecided, planApproval, planOutcomes, planRejection, planSummary } from "./plan-views.ts";
+import { planApproval, planOutcomes, planRejection, planSummary } from "./plan-views.ts";
 import { planCommit, planContents, planParts, planWindow, sourceCommit, unlessPruned } from "./stored-plan.ts";
 import { supersededText } from "../commits/superseded.ts";
 import type { RequestContext } from "../request-context.ts";
@@ -22,21 +22,27 @@ import { noteWarnings } from "../../plan/review/header-notes.ts";
 import { type Reason, reasonMessages } from "../../plan/review/reason.ts";
 import { summaryUrl } from "../system/temporal-links.ts";
 import { workflowId } from "../../contract/workflows.ts";
-import { planRuns } from "./plan-runs.ts";
 import { supersededHoldWarnings } from "./holds/put-warnings.ts";
 import { lapsedExceptionWarnings } from "../calendars/exceptions.ts";
 import { staleHoldWarnings } from "./holds/stale-warnings.ts";
 import { presentBody } from "../dialects/present-body.ts";
 import { rejectedChangeWarnings } from "./decisions/rejected-changes.ts";
-import { devicesCatchingUp } from "./carry/change-status.ts";
-import { isPlannedAgain } from "./carry/stale-changes.ts";
-import { markOf } from "./carry/plan-marks.ts";
 import { calendarFacts } from "../calendars/schedule-views.ts";
 import { procedureStatus } from "../procedures/procedure-status.ts";
+import { devicesCatchingUp } from "./lifecycle/plan-questions.ts";
+import { readPlan } from "./lifecycle/read-change.ts";
+import { isPlannedAgain } from "../../plan/lifecycle/lasting-approvals.ts";
+import { factOf } from "../../graph/plans/plan-facts.ts";
+import { type ChangeReader, changeDetail, changeReader, changeSummary } from "./lifecycle/change-views.ts";
+import { isOpen, isUndecided } from "../../plan/lifecycle/change.ts";
 
 /** A plan as lists show it. */
-export async function planLine(context: RequestContext, view: PlanView): Promise<PlanSummary> {
-  const stored = await planSummary(context, view);
+export async function planLine(
+  context: RequestContext,
+  view: PlanView,
+  read: ChangeReader = changeReader(context),
+): Promise<PlanSummary> {
+  const stored = { ...(await planSummary(context, view)), change: changeSummary(await read(view)) };
   const outage =
     isOpen(view) && view.state !== PlanState.waiting ? await temporalWait(context, stored.plan) : undefined;
   const summary =
@@ -47,7 +53,7 @@ export async function planLine(context: RequestContext, view: PlanView): Promise
     ...summary,
     staleBecause: reasonMessages(staleReasons),
     staleReasons,
-    ...((await isPlannedAgain(context.store, view, staleReasons)) && { isPlannedAgain: true }),
+    ...(isPlannedAgain(await readPlan(context.store, view), staleReasons) && { isPlannedAgain: true }),
     ...(supersededText(context.store, view) !== undefined && { isSuperseded: true }),
   };
 }
@@ -64,7 +70,8 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
   const { plan, digest } = view.plan;
   const { sections, allowUnrelated, test, decommissioned, compliance, consent } = await readHeader(store, digest);
   const offersUnrelated = !allowUnrelated && (test ?? decommissioned ?? view.plan.isProcedure) === undefined;
-  const line = await planLine(context, view);
+  const read = changeReader(context);
+  const line = await planLine(context, view, read);
   const commit = await sourceCommit(store, view.plan);
   const contents = view.plan.direction === "export" ? undefined : await unlessPruned(planContents(store, view.plan));
   const outcomes = await planOutcomes(store, await store.outcomes(plan));
@@ -77,10 +84,11 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
   const { risks, cautions, weakTransports } = isUndecided(view)
     ? await remarksOn(context, view, view.plan.isProcedure ? stepSections : Object.values(sections), blockedBy)
     : { risks: [], cautions: [], weakTransports: [] };
-  const late = [...(await devicesCatchingUp(store, view)).values()];
+  const late = await devicesCatchingUp(store, view);
   if (isUndecided(view) && isLarge(view.plan)) await reviewOf(context, digest);
   return {
     ...line,
+    change: await changeDetail(context, await read(view)),
     remarks: [
       ...staleRemarks(line),
       ...(view.state === PlanState.stale ? reasonMessages(await knownStaleness(context, view)) : []),
@@ -98,7 +106,6 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     commit: commit?.link,
     commitAuthors: commit?.authors,
     workflowUrl: await summaryUrl(context, workflowId.planAndApply(plan)),
-    change: { runs: await planRuns(context, view) },
     sections,
     approvals: (await store.approvals(plan)).map(planApproval),
     rejection: planRejection(view),
@@ -107,7 +114,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     ...(await unlessPruned(calendarFacts(store, view))),
     procedure: await unlessPruned(procedureStatus(store, view)),
     lateDevices: late.length === 0 ? undefined : late,
-    next: line.isPlannedAgain ? undefined : await nextCommands(store, view, { ...line, outcomes, offersUnrelated }),
+    next: line.isPlannedAgain ? undefined : await nextCommands(context, view, { ...line, outcomes, offersUnrelated }),
   };
 }
 
@@ -146,7 +153,7 @@ async function remarksOn(
     // Only accepting drift discards a change. Another plan replaces it, and its review says so.
     risks: planRemarks(plan.direction === "change" ? sections.map((each) => ({ ...each, undone: 0 })) : sections),
     cautions: [
-      ...((plan.isAutomatic ?? plan.step) ? [(await markOf(store, plan.plan, "Spoiled")) ?? []].flat() : []),
+      ...((plan.isAutomatic ?? plan.step) ? [(await factOf(store, plan.plan, "Spoiled")) ?? []].flat() : []),
       ...((await unlessPruned(lapsedExceptionWarnings(store, view))) ?? []),
       ...noteWarnings(parts?.notes),
       ...overrides.map(

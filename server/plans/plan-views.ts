@@ -1,18 +1,21 @@
 import type { PlanApproval, PlanDetail, PlanOutcome, PlanSummary } from "../../contract/api/plans/views.ts";
-import { FINAL_PLAN_STATES, PlanState } from "../../contract/plan-state.ts";
+import { PlanState } from "../../contract/plan-state.ts";
 import type { ApprovalView, OutcomeView, PlanView } from "../../graph/reads.ts";
 import { givenApprovals, approverNames } from "../../graph/reads/plan-reads.ts";
 import { type Needs, describeProgress } from "../../plan/approval/approvals.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { heldFor } from "../calendars/schedule-views.ts";
-import { carriedOverFrom } from "./holds/awaited-approvals.ts";
 import { notChecked } from "./known-blockers.ts";
 import { planSubject } from "./plan-subject.ts";
 import { sourceOf } from "../../contract/decision-source.ts";
-import type { CacheContext } from "../caches.ts";
 import { REASON_CODES, type Reason, deviceOf, deviceReason, reasonsLine } from "../../plan/review/reason.ts";
+import { awaitsCarriedApprovals, mayBeCarried } from "./lifecycle/plan-questions.ts";
+import { mayStart, obstacleText } from "./start-gate.ts";
+import { passesByItself } from "../../plan/lifecycle/lasting-approvals.ts";
+import { planWindow } from "./stored-plan.ts";
+import type { GoalContext } from "./staleness/changed-goals.ts";
 
-export async function planSummary(context: CacheContext, view: PlanView): Promise<PlanSummary> {
+export async function planSummary(context: GoalContext, view: PlanView): Promise<PlanSummary> {
   const { store } = context;
   const { plan, state, opened, latest } = view;
   const { devices, commit, ...subject } = await planSubject(context, plan);
@@ -39,7 +42,7 @@ export async function planSummary(context: CacheContext, view: PlanView): Promis
     stepOf: plan.step?.procedure,
     ...(await presentReasons(store, view)),
     revision: latest.revision,
-    waitsFor: await waitsFor(store, view),
+    waitsFor: await waitsFor(context, view),
   };
 }
 
@@ -73,24 +76,26 @@ export function stateReasons({ plan, state, latest }: PlanView): readonly Reason
 }
 
 /** The missing approvals, or the start of a held plan. */
-export async function waitsFor(store: GraphStore, view: PlanView): Promise<string | undefined> {
+export async function waitsFor(context: GoalContext, view: PlanView): Promise<string | undefined> {
+  const { store } = context;
   const { plan, state } = view;
-  if (state === PlanState.held) return heldFor(store, view).catch((error: unknown) => reasonsLine(notChecked(error)));
+  if (state === PlanState.held)
+    return awaitedStart(context, view).catch((error: unknown) => reasonsLine(notChecked(error)));
   if (state !== PlanState.waiting) return undefined;
-  const earlier = await carriedOverFrom(store, view);
-  if (earlier !== undefined) return `the approvals of plan ${earlier}, which are being carried over`;
+  if (await awaitsCarriedApprovals(store, view))
+    return `the approvals of plan ${plan.follows ?? ""}, which are being carried over`;
   const needs: Needs = plan.approval ?? { approvals: 1 };
   const given =
     needs.approvals === 1 && needs.teams === undefined ? [] : givenApprovals(await store.approvals(plan.plan));
   return describeProgress(needs, given);
 }
 
-export function isOpen(view: PlanView): boolean {
-  return !FINAL_PLAN_STATES.has(view.state);
-}
-
-export function isUndecided({ state }: PlanView): boolean {
-  return state === PlanState.waiting || state === PlanState.held;
+async function awaitedStart(context: GoalContext, view: PlanView): Promise<string> {
+  const { at = 0, start } = await planWindow(context.store, view.plan.plan);
+  const isDue = start === "automatic" && at <= Date.now() && (await mayBeCarried(context.store, view));
+  const verdict = isDue ? await mayStart(context, view, { trigger: "schedule" }) : undefined;
+  if (verdict?.kind === "wait" && passesByItself(verdict.reason.code)) return obstacleText(verdict.reason);
+  return heldFor(context.store, view);
 }
 
 export function planApproval(view: ApprovalView): PlanApproval {

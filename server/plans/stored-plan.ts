@@ -11,6 +11,7 @@ import type { PutCommit } from "../../contract/commit.ts";
 import type { HeaderNotes } from "../../plan/documents/early-format.ts";
 import type { ProcedureCommit, ProcedureRequest } from "../../contract/procedure.ts";
 import type { UnreadChanges } from "./notices/unread-changes.ts";
+import { PlanState } from "../../contract/plan-state.ts";
 
 /** The request and its sections. The plan's digest does not cover them. */
 export interface PlanContents extends Pick<StorePlanRequest, "unreachable" | "paths" | "options" | "submission"> {
@@ -27,6 +28,12 @@ export interface PlanContents extends Pick<StorePlanRequest, "unreachable" | "pa
 
 export function planContents(store: GraphStore, { contents }: Pick<PlanRecord, "contents">): Promise<PlanContents> {
   return sharedDocument((digest) => store.documents.getText(digest), contents);
+}
+
+/** The sections whose operations are sent to a device. */
+export async function writtenSections(store: GraphStore, plan: PlanRecord): Promise<PlanContents["sections"]> {
+  if (plan.direction === "accept" || plan.direction === "export") return [];
+  return (await planContents(store, plan)).sections.filter(({ operations }) => operations > 0);
 }
 
 /** The contents with the revision body. Undefined for the goal file of a host, which has neither. */
@@ -52,6 +59,12 @@ export function unlessPruned<T>(reading: Promise<T>): Promise<T | undefined> {
 
 export async function planWindow(store: GraphStore, plan: string): Promise<ApprovalWindow> {
   return commonWindow((await store.approvals(plan)).filter((entry) => entry.kind === "approval"));
+}
+
+/** Held by the gate, and by no approver. */
+export async function isDeferred(store: GraphStore, { plan, state }: PlanView): Promise<boolean> {
+  if (state !== PlanState.held) return false;
+  return (await store.approvals(plan.plan)).every((each) => each.kind !== "approval" || each.hold === "start");
 }
 
 /** The plan's revision, if it has been committed. */

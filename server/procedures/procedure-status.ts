@@ -3,7 +3,6 @@ import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { Step } from "../../plan/documents/procedure-terms.ts";
 import type { ProcedureStatus, StepStatus } from "../../plan/procedure/procedure-status.ts";
-import { isUndecided } from "../plans/plan-views.ts";
 import { allInEffect } from "./in-effect.ts";
 import {
   type ProcedureRun,
@@ -16,6 +15,7 @@ import {
   taskText,
 } from "./run/procedure-run.ts";
 import { isStepFailure } from "./run/stop.ts";
+import { isUndecided } from "../../plan/lifecycle/change.ts";
 
 /** Undefined until it has started. */
 export async function procedureStatus(store: GraphStore, view: PlanView): Promise<ProcedureStatus | undefined> {

@@ -12,12 +12,13 @@ import type { RequestContext } from "../request-context.ts";
 import { outdatedServices } from "../services/lifecycle/outdated-services.ts";
 import { overrideViews } from "../services/overrides/override-views.ts";
 import type { OriginStatus } from "../../contract/api/system/origins.ts";
-import { failedPlans } from "../plans/failed-plans.ts";
 import { inGroups } from "../in-groups.ts";
 import { failedPlansUrl } from "./temporal-links.ts";
-import { owedViews, spoiledChanges } from "../plans/carry/change-status.ts";
 import { unrevertedViews } from "../procedures/alerts/unreverted-views.ts";
 import { unrecordedPlans } from "../plans/unrecorded-plans.ts";
+import { type ChangeReader, changeReader } from "../plans/lifecycle/change-views.ts";
+import { statusSections } from "../plans/lifecycle/status-sections.ts";
+import type { PlanSummary } from "../../contract/api/plans/views.ts";
 
 const SHOWN_OVERRIDES = 20;
 
@@ -50,10 +51,13 @@ export async function serverStatus(
   const open = await store.plans(OPEN_PLAN_STATES);
   const lockLine = ({ request, since, token }: LockLine): LockLine => ({ request, since, token });
   const devices = await listDevices(store, { selector });
-  const openPlans = await Promise.all(open.map((plan) => openPlan(context, plan)));
-  const spoiled = await spoiledChanges(store, openPlans);
+  const read = changeReader(context);
+  const openPlans = await Promise.all(open.map((plan) => openPlan(context, plan, read)));
+  const { pending, failed, spoiled, ...changes } = await statusSections(context, read);
+  const lines = (views: readonly PlanView[]): Promise<readonly PlanSummary[]> =>
+    inGroups(views, (view) => planLine(context, view, read));
   const listed = new Set(devices.map(({ name }) => name));
-  const owed = (await owedViews(context)).filter(({ device }) => listed.has(device));
+  const owed = changes.owed.filter(({ device }) => listed.has(device));
   const unreverted = (await unrevertedViews(context)).filter(({ device }) => listed.has(device));
   return {
     health: await serverHealth(context),
@@ -63,7 +67,8 @@ export async function serverStatus(
     ...(spoiled.length > 0 && { spoiled }),
     ...(owed.length > 0 && { owed }),
     ...(unreverted.length > 0 && { unreverted }),
-    failedPlans: await inGroups(await failedPlans(context, origins), (plan) => planLine(context, plan)),
+    ...(pending.length > 0 && { pendingPlans: await lines(pending) }),
+    failedPlans: await lines(failed),
     origins,
     inconsistentServices: services.filter(({ status }) => status.kind === "inconsistent").map(({ name }) => name),
     ...(await overrideViews(store, services, new Map(devices.map(({ id, name }) => [id, name])), SHOWN_OVERRIDES)),
@@ -76,8 +81,8 @@ export async function serverStatus(
   };
 }
 
-async function openPlan(context: RequestContext, view: PlanView): Promise<StatusView["openPlans"][number]> {
-  const line = await planLine(context, view);
+async function openPlan(context: RequestContext, view: PlanView, read: ChangeReader): Promise<PlanSummary> {
+  const line = await planLine(context, view, read);
   return view.state === PlanState.applying && line.waitsFor === undefined
     ? { ...line, waitsFor: progressText(await progressOf(context, view)) }
     : line;

@@ -12,6 +12,7 @@ import { objections } from "../plans/objections.ts";
 import type { Reason } from "../../plan/review/reason.ts";
 import { sectionsInUse } from "../dialects/present-section.ts";
 import { spaceReasons } from "../disk/new-work.ts";
+import { mayStart } from "../plans/start-gate.ts";
 
 export async function checkBase(context: ServerContext, question: BaseQuestion): Promise<BaseVerdict> {
   const { store } = context;
@@ -36,6 +37,15 @@ export async function checkBase(context: ServerContext, question: BaseQuestion):
           isPreflight: true,
         });
   return blocked.length === 0 ? { kind: "valid" } : { kind: "paused", ...objections(blocked) };
+}
+
+/** For a per-device plan, under its locks: desired state is about to change, before any device has its preflight. */
+export async function checkRevision(context: ServerContext, question: BaseQuestion): Promise<BaseVerdict> {
+  const base = await checkBase(context, question);
+  const view = await context.store.plan(question.plan);
+  if (base.kind !== "valid" || view === undefined) return base;
+  const start = await mayStart(context, view, { trigger: "revision" });
+  return start.kind === "start" ? base : { kind: "paused", mayBeRetried: true, ...objections([start.reason]) };
 }
 
 /** Temporal's clock starts a scheduled plan. If the server's disagrees, either may be the one that the approver meant. */

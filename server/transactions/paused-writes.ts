@@ -21,14 +21,16 @@ interface UnreadWrites {
  * that corrects drift or rolls back counts for every service that owns a node it writes.
  */
 export async function pausedReasons(store: GraphStore, planned: readonly PlannedWrites[]): Promise<readonly Reason[]> {
-  const records = await Promise.all(planned.map(({ device }) => store.device(device)));
-  const devices = records.flatMap((record) => (record?.state === "paused" ? [record.name] : []));
-  return [
-    ...devices.map((name) =>
-      withCommand(deviceReason("paused", name, `${name} is paused`), `tenure device resume ${name}`),
-    ),
-    ...(await pausedServiceReasons(store, planned, () => true)),
-  ];
+  const devices = planned.map(({ device }) => device);
+  return [...(await pausedDeviceReasons(store, devices)), ...(await pausedServiceReasons(store, planned, () => true))];
+}
+
+export async function pausedDeviceReasons(store: GraphStore, ids: readonly string[]): Promise<readonly Reason[]> {
+  const records = await Promise.all(ids.map((id) => store.device(id)));
+  const names = records.flatMap((record) => (record?.state === "paused" ? [record.name] : []));
+  return names.map((name) =>
+    withCommand(deviceReason("paused", name, `${name} is paused`), `tenure device resume ${name}`),
+  );
 }
 
 /** Those of the reasons that come from the chosen services. */

@@ -6,7 +6,7 @@ import { quarantineOf } from "./quarantine.ts";
 import { hasFailedSave, recordSaveEnd, recordSaveStart } from "./save-state.ts";
 import { INTERRUPTED, transactionResult } from "./transaction-result.ts";
 import { RefusedError } from "../refused-error.ts";
-import { checkBase } from "./check-base.ts";
+import { checkBase, checkRevision } from "./check-base.ts";
 import { commitDecision, concludeTransaction, releaseDevices } from "./conclude-transaction.ts";
 import type { ServerContext } from "../server-context.ts";
 import { adoptTransaction, beginTransaction, refreshReferences } from "./open-transaction.ts";
@@ -27,7 +27,8 @@ export function transactionSteps(
     },
 
     async checkBase(question) {
-      if (question.transaction === undefined) return checkBase(context, question);
+      if (question.transaction === undefined)
+        return question.devices.length === 0 ? checkRevision(context, question) : checkBase(context, question);
       // The wait for locks may have been long.
       await refreshReferences(context, question.transaction);
       const verdict = await checkBase(context, question);

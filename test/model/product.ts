@@ -193,11 +193,11 @@ export class Product {
     const journal = join(this.#folder, "journal");
     const progress = (): string =>
       [engine.executions.size, ...readdirSync(journal).map((file) => statSync(join(journal, file)).size)].join();
+    // The workflow of a change pauses for as long as a device is down.
+    const endsSoon = ({ info, deadlines }): boolean =>
+      info.workflowType !== "deliverChange" && [...deadlines.values()].some(({ at }) => at < Date.now() + PAUSE_MS);
     const isPausing = (): boolean =>
-      [...engine.executions.values()].some(
-        ({ end, isBusy, run }) =>
-          end === undefined && (isBusy || [...run.deadlines.values()].some(({ at }) => at < Date.now() + PAUSE_MS)),
-      );
+      [...engine.executions.values()].some(({ end, isBusy, run }) => end === undefined && (isBusy || endsSoon(run)));
     // After a start, the tasks do nothing until the graph can be read.
     await this.api.get("/plan-count");
     engine.fireDueTimers();

@@ -117,9 +117,6 @@ test("a rollout is planned again only when its canary answers", async () => {
   await lab.apply("set", "q2", "/system/contact", "noc");
   expect(await spoiled(first)).toContain("Tenure keeps trying");
   await devices[0].setNetwork("reachable");
-  const now = Date.now;
-  const clock = vi.spyOn(Date, "now").mockImplementation(() => now() + 11_000);
-  onTestFinished(() => clock.mockRestore());
   expect(await successor(first, "held")).toMatchObject({ approvals: [{ carriedFrom: first.plan }] });
 });
 
@@ -191,13 +188,12 @@ test("late devices get that change and nothing else, also after a restart", asyn
  * Starts the workflow that plans this change again twice, as happens if the server restarts while the first one runs.
  * Resolves with the ids of both submissions.
  */
-function planTwice({ plan }, beforeStart = async () => {}) {
+function planTwice({ plan }) {
   const { start } = WorkflowClient.prototype;
   return new Promise((resolve) => {
     const spy = vi.spyOn(WorkflowClient.prototype, "start").mockImplementation(async function (name, options) {
       if (options.args?.[0]?.follows?.plan !== plan) return start.call(this, name, options);
       spy.mockRestore();
-      await beforeStart();
       const id = options.workflowId.split("-").at(-1);
       const otherId = `${id.startsWith("a") ? "b" : "a"}${id.slice(1)}`;
       const args = JSON.parse(JSON.stringify(options.args).replaceAll(id, otherId));
@@ -232,7 +228,8 @@ test("two attempts to reach a late device make one plan", async () => {
   const { devices, put } = await change(["twice1", "twice2"], "--policy", "per-device");
   await devices[1].setNetwork("unreachable");
   const plan = await put();
-  const submissions = planTwice(plan, () => devices[1].setNetwork("reachable"));
+  await devices[1].setNetwork("reachable");
+  const submissions = planTwice(plan);
   await approve(plan, { carry: true });
   await expectOneSuccessor(plan, await submissions, "applied");
   expect(mtuOn(devices[1])).toBe("9000");

@@ -62,8 +62,8 @@ test("the retry of a plan that was approved earlier does not send it", async () 
   device.setFaults([]);
   const held = await put();
   await approve(held, HOLD);
-  await site.api.post(`/plans/${earlier.plan}/retry`, {});
-  expect(JSON.stringify(await site.waitForPlan(earlier.plan))).toContain(`tenure plan lift ${held.plan}`);
+  const refusal = await site.refusal(site.api.post(`/plans/${earlier.plan}/retry`, {}));
+  expect(refusal).toMatchObject({ code: "held-change", remedy: `tenure plan lift ${held.plan}` });
   expect(mtuOn(device)).toBeUndefined();
   await lab.tenure(0, "plan", "apply", held.plan);
   expect(mtuOn(device)).toBe("9000");

@@ -20,6 +20,7 @@ import { deviceIds, scheduleOf } from "./workflow-fleet.ts";
 import { type WaitScript, closedFor } from "./workflow-waits.ts";
 import { CALENDAR_SIGNAL } from "../../contract/activities/calendar.ts";
 import { ANY_TIME } from "../../plan/approval/approval-window.ts";
+import { withChangeRuns } from "./change-histories.ts";
 
 const folder = join(import.meta.dirname, "..", "replay");
 
@@ -60,6 +61,7 @@ export async function recordHistories(): Promise<void> {
     await environment.end();
   }
   await withProcedureRuns(writeMissing);
+  await withChangeRuns(writeMissing);
 }
 
 /** `runs` has the workflow id of each history. */

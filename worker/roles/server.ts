@@ -1,7 +1,11 @@
 /** The role `graph`, the Tenure server: holds the data directory, serves the API and runs the control activities. */
 import { Worker } from "@temporalio/worker";
 import { admissionSteps } from "../../server/identity/admission.ts";
-import { createGraphActivities, createLockActivities } from "../../activities/control/graph-activities.ts";
+import {
+  createGraphActivities,
+  createLockActivities,
+  createChangeActivities,
+} from "../../activities/control/graph-activities.ts";
 import type { ServerOptions } from "../../server/server-context.ts";
 import { serveApi } from "../../api/serve-api.ts";
 import { startWebhooks } from "../../server/webhooks/start-webhooks.ts";
@@ -53,9 +57,9 @@ import { startDialectUpdates } from "../../server/dialects/start-updates.ts";
 import { monitorDisk } from "../../server/disk/monitor-disk.ts";
 import { admitRead } from "../../server/disk/new-work.ts";
 import { startRunningUpkeep } from "../../server/running/running-upkeep.ts";
-import { watchApprovedChanges } from "../../server/plans/carry/watch-changes.ts";
 import { watchCalendars } from "../../server/calendars/wake-plans.ts";
 import { watchProcedures } from "../../server/procedures/alerts/watch-procedures.ts";
+import { signalChanges } from "../../server/plans/lifecycle/signal-changes.ts";
 
 export interface StartedServer {
   readonly api: string;
@@ -103,7 +107,7 @@ export async function startServer(
   const dialects = startDialectUpdates(server);
   closers.push(dialects.stop);
   closers.push(watchWaitingResources(server));
-  closers.push(watchApprovedChanges(server));
+  closers.push(signalChanges(server));
   closers.push(watchCalendars(server));
   closers.push(watchProcedures(server));
   const webhooks = await startWebhooks(config.webhooks, { ...server, publicUrl: config.auth.publicUrl });
@@ -212,6 +216,7 @@ function controlWorker(context: RoleContext, { graph, server, watches, upkeep, s
         { confirm },
         {
           ...createGraphActivities(server),
+          ...createChangeActivities(server),
           ...admissionSteps(graph.store, graph.access),
           ...watches.activities,
           ...upkeepActivities(context, upkeep, sources.runScheduled),

@@ -118,11 +118,7 @@ async function runChild(run: PlanRun, input: RolloutInput): Promise<RolloutResul
 }
 
 /** Commits the revision of a per-device plan. Defined: the plan ends here, in that state. */
-async function commitUnderLocks(
-  run: PlanRun,
-  made: MadePlan,
-  devices: List<string>,
-): Promise<typeof PlanState.stale | typeof PlanState.cancelled | typeof PlanState.expired | undefined> {
+async function commitUnderLocks(run: PlanRun, made: MadePlan, devices: List<string>): Promise<PlanState | undefined> {
   const { plan, actor } = run.input;
   const { body } = made;
   if (body === undefined) return undefined;
@@ -137,6 +133,7 @@ async function commitUnderLocks(
   const result = await withLocks(request, async () => {
     if (isExpired(run)) return { kind: "expired" as const };
     const base = await graph.checkBase({ plan, digest: made.stored.digest, body, devices: [], writes: [] });
+    if (base.kind === "paused" && base.mayBeRetried) return { ...base, kind: "aborted" as const };
     if (base.kind !== "valid") return { ...base, kind: "stale" as const };
     if (isCancelRequested(run)) return { kind: "cancelled" as const };
     return graph.commitRevision({
@@ -151,9 +148,10 @@ async function commitUnderLocks(
       run.revision = result.revision;
       return undefined;
     case "stale":
+    case "aborted":
       run.reason = result.reasons.join("; ");
       run.causes = result.causes;
-      return PlanState.stale;
+      return result.kind;
     case "expired":
       run.reason = expiryText(run);
       return PlanState.expired;

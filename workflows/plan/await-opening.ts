@@ -1,4 +1,4 @@
-/** The wait of a held plan for its calendars: a timer, without locks or device reads. */
+/** The wait of a held plan at the gate, for a calendar or an obstacle that passes: a timer, without locks or device reads. */
 import { condition } from "@temporalio/workflow";
 import { PlanState } from "../../contract/plan-state.ts";
 import { graph } from "../activity-proxies.ts";

@@ -60,7 +60,8 @@ function withFittingPolicy(input: PlanAndApplyInput): PlanAndApplyInput {
 }
 
 async function planThenApply(run: PlanRun): Promise<void> {
-  const { source } = run.input;
+  const { source, resumes } = run.input;
+  if (resumes) return resume(run);
   if (source.kind === "procedure") {
     await onceApproved(run, await makeProcedure(run, source), () => applyProcedure(run, source));
     return;
@@ -85,6 +86,18 @@ async function onceApproved(run: PlanRun, stored: StoredPlan, start: () => Promi
   if (!isCancelRequested(run) && run.input.drained !== undefined) await checkDrained(run.input, run.input.drained);
   if (isCancelRequested(run)) await enter(run, PlanState.cancelled);
   else await start();
+}
+
+/** Goes on waiting where the lost workflow was. */
+async function resume(run: PlanRun): Promise<void> {
+  const { plan, source } = run.input;
+  const { state, window, isDeferred, ...made } = await graph.waitingPlan({ plan });
+  Object.assign(run, { stored: made.stored, window, isDeferred, hasCalendars: true } satisfies Partial<PlanRun>);
+  enterRecorded(run, state);
+  await awaitStart(run);
+  if (FINAL_PLAN_STATES.has(run.state)) return;
+  if (isCancelRequested(run)) await enter(run, PlanState.cancelled);
+  else await (source.kind === "procedure" ? applyProcedure(run, source) : apply(run, made));
 }
 
 /** A step whose change is the reviewed one starts under the approvals of its procedure. */
@@ -112,7 +125,7 @@ function apply(run: PlanRun, made: MadePlan): Promise<void> {
 /** Only once the new plan exists. The signal fails if the earlier plan has ended, which is the usual case. */
 async function withdrawReplaced({ plan, actor }: PlanAndApplyInput, earlier: string): Promise<void> {
   await getExternalWorkflowHandle(workflowId.planAndApply(earlier))
-    .signal(withdrawSignal, { actor, comment: `replaced by plan ${plan}` })
+    .signal(withdrawSignal, { actor, comment: `replaced by plan ${plan}`, replacedBy: plan })
     .catch(() => undefined);
 }
 

@@ -30,9 +30,9 @@ export interface PlanRun extends ShownPlan {
   /** The `plan apply` that started a held plan. */
   startedBy?: DecisionArgs;
   waitForDevicesMs: number | undefined;
-  /** The server has said that calendars exist, so it is asked before a scheduled start. */
+  /** The server has said that the gate may make it wait, so that is asked before a scheduled start. */
   hasCalendars: boolean;
-  /** Only a calendar holds the plan. */
+  /** Only the gate holds the plan. */
   isDeferred: boolean;
   /** Counts the signals that a calendar has changed. */
   calendarChanges: number;

@@ -39,14 +39,25 @@ export function planTable(
       ...(full ? [namesText(plan.services)] : []),
       peopleText(plan.author, plan),
       timeText(plan.since),
-      plan.isSuperseded === true ? `nothing. To close it: tenure plan withdraw ${plan.plan}` : (plan.waitsFor ?? ""),
+      waitingCell(plan),
     ];
   });
   const services = full ? ["services"] : [];
   return table(["plan", "state", "title", "devices", ...services, "author", "since", "waiting for"], rows, empty);
 }
 
-function stateCell({ state, staleBecause, isSuperseded, isPlannedAgain }: PlanSummary): string {
+function isPending({ plan, state, change }: PlanSummary): boolean {
+  return state === PlanState.partial && change?.plan === plan && change.status === "pending";
+}
+
+function waitingCell(plan: PlanSummary): string {
+  if (plan.isSuperseded === true) return `nothing. To close it: tenure plan withdraw ${plan.plan}`;
+  return isPending(plan) ? "late devices" : (plan.waitsFor ?? "");
+}
+
+function stateCell(plan: PlanSummary): string {
+  const { state, staleBecause, isSuperseded, isPlannedAgain } = plan;
+  if (isPending(plan)) return `${state} (pending)`;
   if (isSuperseded === true) return "superseded";
   if (isPlannedAgain === true) return `${state} (will be planned again)`;
   return staleBecause === undefined ? state : `${state} (stale)`;
@@ -144,7 +155,15 @@ export function resultLines(plan: PlanDetail): readonly string[] {
     ...(plan.lateDevices === undefined
       ? []
       : [`No retry is needed for ${deviceRanges(plan.lateDevices)}: late devices catch up. See: tenure status`]),
+    ...cancelLines(plan),
   ];
+}
+
+/** The plan keeps its state when its change is cancelled. */
+function cancelLines({ plan, state, change }: PlanDetail): readonly string[] {
+  if (change?.status !== "cancelled" || change.plan !== plan || change.reason === undefined) return [];
+  const isDecided = state === PlanState.withdrawn || state === PlanState.rejected || state === PlanState.cancelled;
+  return isDecided ? [] : [`Change: ${change.reason}.`];
 }
 
 function procedureLines(status: ProcedureStatus, state: PlanState): readonly string[] {

@@ -165,7 +165,7 @@ export function addPlan(program: Command, cli: CliRun): void {
   for (const [name, summary] of [
     ["reject", "Reject a plan (requires --comment)."],
     ["withdraw", "Withdraw a plan that has not started."],
-    ["cancel", "Cancel a plan and roll back its unconfirmed changes. Refused once Tenure has decided to confirm."],
+    ["cancel", "Cancel a change and roll back what is unconfirmed, or dismiss one that needs attention."],
   ] as const) {
     addCommand<{ readonly comment?: string }>(plan, cli, {
       usage: `${name} <plan>`,
@@ -191,7 +191,8 @@ function cancelled(session: Session, reply: DecisionAnswer): ExitCode {
   return ExitCode.ok;
 }
 
-function cancelText({ plan, state }: DecisionAnswer): string {
+function cancelText({ plan, state, notice }: DecisionAnswer): string {
+  if (notice !== undefined) return `${notice}.`;
   if (FINAL_PLAN_STATES.has(state)) return `Plan ${plan} is already ${state}.`;
   const follow = state === "planning" ? "tenure status" : `tenure plan watch ${plan}`;
   return `Cancelling plan ${plan}, which was ${state}. To follow it: ${follow}`;

@@ -16,6 +16,7 @@ export function addAcceptLoss(store: Command, cli: CliRun): void {
           "The loss is accepted.",
           ...accepted.lost.map((line) => `  ${line}`),
           ...accepted.plans.map((plan) => `Plan ${plan} was open. For its result, run: tenure plan show ${plan}`),
+          ...(accepted.pending ?? []),
           "The devices are being read. Lost changes appear as drift in: tenure status",
           `${accepted.advice}.`,
         ]),

@@ -53,7 +53,9 @@ function approvedChangesText({ spoiled = [], owed = [] }: StatusView): readonly 
   ]);
   const lines = spoiled.map(({ plan, message }) => `  ${plan}: ${message}`);
   return [
-    ...(lines.length === 0 ? [] : [linesText(["spoiled changes (for details: tenure plan show PLAN)", ...lines])]),
+    ...(lines.length === 0
+      ? []
+      : [linesText(["changes that need attention (for details: tenure plan show PLAN)", ...lines])]),
     ...(late.length === 0 ? [] : [table(["late device", "owes plan", "title", "next"], late, "")]),
   ];
 }
@@ -81,7 +83,7 @@ function statusText(status: StatusView): string {
       "no devices",
     ),
     ...failedReadsText(status.devices),
-    planTable(status.openPlans, "no open plans"),
+    planTable([...status.openPlans, ...(status.pendingPlans ?? [])], "no open plans"),
     ...planningText(status),
     ...(failedPlans.length === 0 ? [] : [`failed plans\n${planTable(failedPlans, "")}`]),
     ...approvedChangesText(status),

@@ -8,6 +8,7 @@ import { Card } from "../../components/page-header.tsx";
 import { Text } from "../../components/text.tsx";
 import { Warnings } from "./warnings.tsx";
 import { splitCautions } from "../../../plan/text/device-limits.ts";
+import { asOffered } from "./plan-labels.ts";
 
 interface DecisionProps {
   readonly plan: PlanDetail;
@@ -40,9 +41,9 @@ export function Decision({ plan, review, actions }: DecisionProps): ReactNode {
           <div className="muted">Plan digest</div>
           <code className="digest">{review.digest}</code>
         </div>
-        {isUndecided && actions !== undefined && <WhyNot plan={plan} approve={actions.approve} />}
+        {isUndecided && actions !== undefined && <WhyNot plan={plan} approve={asOffered(actions.approve)} />}
         {actions?.reject.allowed === true ? (
-          <DecisionForm approve={actions.approve} busy={decide.isPending} onChoose={decide.mutate}>
+          <DecisionForm approve={asOffered(actions.approve)} busy={decide.isPending} onChoose={decide.mutate}>
             <Reminder plan={plan} review={review} />
             {failure}
           </DecisionForm>

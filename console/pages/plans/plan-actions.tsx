@@ -4,6 +4,7 @@ import type { PlanActions, PlanDetail } from "../../../contract/api/plans/views.
 import { useAction, useNewPlan } from "../../api/queries.ts";
 import { api } from "../../api/request.ts";
 import { Failure } from "../../components/feedback.tsx";
+import { asOffered } from "./plan-labels.ts";
 
 /** Asked again as soon as the displayed plan changes, so that no button of an earlier state stays. */
 export function usePlanActions({ plan, state, staleBecause, procedure }: PlanDetail): UseQueryResult<PlanActions> {
@@ -43,8 +44,8 @@ const ACTIONS: readonly PlanAction[] = [
       suggests(plan, "revert") ||
       (plan.state === "applied" && (plan.revision !== undefined || plan.isProcedure === true)),
   },
-  { label: "Withdraw", name: "withdraw" },
-  { label: "Cancel", name: "cancel" },
+  { label: "Withdraw", name: "withdraw", helps: ({ state }) => state === "waiting" || state === "held" },
+  { label: "Cancel", name: "cancel", helps: ({ state }) => state !== "waiting" && state !== "held" },
 ];
 
 interface ButtonsProps {
@@ -65,9 +66,15 @@ export function PlanButtons({ plan, actions }: ButtonsProps): ReactNode {
     if (name === "refresh" || name === "revert") newPlan.mutate(name);
     else act.mutate(name);
   };
-  const offered = ACTIONS.filter(({ name, helps }) => actions?.[name]?.allowed === true && helps?.(plan) !== false);
+  const isAllowed = ({ name }: PlanAction): boolean => asOffered(actions?.[name] ?? { allowed: false }).allowed;
+  const offered = ACTIONS.filter((action) => isAllowed(action) && action.helps?.(plan) !== false);
   return (
     <fieldset className="row" disabled={act.isPending || newPlan.isPending}>
+      {plan.change?.workflowUrl !== undefined && (
+        <a href={plan.change.workflowUrl} target="_blank" rel="noreferrer">
+          Follow the change in Temporal
+        </a>
+      )}
       {plan.workflowUrl !== undefined && (
         <a href={plan.workflowUrl} target="_blank" rel="noreferrer">
           Open in Temporal

@@ -104,7 +104,7 @@ export function OverviewPage(): ReactNode {
       <UnrevertedNotice changes={known?.unreverted ?? []} />
       <Notice
         tone="bad"
-        title="Approved changes that are spoiled"
+        title="Changes that need attention"
         lines={known?.spoiled?.map(({ plan, message }) => `${plan}: ${message}`) ?? []}
       />
       <Notice

@@ -12,8 +12,9 @@ import { consentReason } from "../../../plan/documents/team-consent.ts";
 import { commitLink, attribution } from "../ci/commits.ts";
 import { reasonFacts, reasonList } from "../reasons.ts";
 import { stateReportSchema } from "../../../plan/state/state-schema.ts";
-import { planRun, planState as state } from "./plan-run.ts";
+import { planState as state } from "./plan-run.ts";
 import { procedureStatus } from "./procedure-status.ts";
+import { changeDetail, changeSummary } from "./change.ts";
 
 const text = z.string().optional();
 export const outcomeKind = z.enum(DEVICE_OUTCOME_KINDS).meta({ id: "OutcomeKind" });
@@ -33,6 +34,7 @@ export const planSummary = z
     ...attribution,
     commit: commitLink.optional(),
     state,
+    change: changeSummary.optional(),
     opened: z.string(),
     since: z.string().describe("When it entered its state."),
     operations: z.int(),
@@ -166,6 +168,7 @@ export type ExceptionAnswer = Output<typeof exceptionReply>;
 
 export const planDetail = planSummary
   .extend({
+    change: changeDetail.optional(),
     remarks: strings.describe("Warnings to read before approving or starting it."),
     cautions: strings.optional().describe("The remarks that its documents do not show, such as paused writes."),
     headerNotes: z
@@ -188,7 +191,6 @@ export const planDetail = planSummary
     exceptions: z.array(z.object({ calendar: z.string(), message: z.string() })).optional(),
     lateDevices: strings.optional().describe("Of a partial plan: the devices that get its change by themselves."),
     procedure: procedureStatus.optional(),
-    change: z.object({ runs: z.array(planRun).describe("Oldest first.") }).optional(),
     next: z.array(nextCommand).optional().describe("Commands that continue a failed or stale plan."),
   })
   .meta({ id: "PlanDetail" });
@@ -198,10 +200,12 @@ const planAction = z
   .object({
     allowed: z.boolean(),
     code: text.describe(
-      "Why not: `forbidden`, `author`, `issued-by-author`, `already-approved`, `wrong-approver`, `wrong-state`, `stale`, or another error code of the request.",
+      "Why not: `forbidden`, `author`, `issued-by-author`, `already-approved`, `wrong-approver`, `wrong-state`, `stale`, `reserved`, or another error code of the request.",
     ),
     reason: text,
-    leadsTo: state.optional().describe("For `approve`: the plan's state after an approval without hold or window."),
+    leadsTo: state
+      .optional()
+      .describe("For `approve`: the plan's state after an approval without hold or window. `stale` also for `apply`."),
   })
   .meta({ id: "PlanAction" });
 export type PlanAction = Output<typeof planAction>;

@@ -120,7 +120,11 @@ export const statusView = z
     devices: z.array(deviceView),
     openPlans: z.array(planSummary),
     planning: z.array(unrecordedPlan).optional().describe("Submissions that are still being compiled or planned."),
-    failedPlans: z.array(planSummary).optional().describe("Failed, aborted and partial plans that are not resolved."),
+    pendingPlans: z.array(planSummary).optional().describe("Partial plans whose other devices catch up by themselves."),
+    failedPlans: z
+      .array(planSummary)
+      .optional()
+      .describe("Failed, aborted and partial plans whose change needs attention."),
     spoiled: z.array(spoiledView).optional().describe("Approved changes that cannot be applied as approved."),
     owed: z.array(owedView).optional().describe("The approved changes that late devices lack."),
     unreverted: z.array(unrevertedView).optional().describe("The temporary changes of halted procedures, by device."),
@@ -147,6 +151,7 @@ export const acceptedLoss = z
     lost: strings.describe("What is known to be lost."),
     advice: z.string(),
     plans: strings.describe("The plans that were open. Each ends by itself."),
+    pending: strings.optional().describe("The changes that late devices no longer get by themselves, as lines."),
     run: z.string().optional().describe("The drift check of the other devices."),
   })
   .meta({ id: "AcceptedLoss" });

@@ -5,14 +5,14 @@ import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { deviceNames } from "../../devices/device-views.ts";
-import { onlyLateDevices } from "../../plans/carry/change-status.ts";
-import { latePlans } from "../../plans/carry/owed-changes.ts";
 import { changesOn } from "../../plans/holds/planned-changes.ts";
 import { appliedDevices, planParts, unlessPruned } from "../../plans/stored-plan.ts";
 import { devicesLacking } from "../../plans/unfinished-plans.ts";
 import { writtenPlans } from "../applied-pulls.ts";
 import type { CiContext } from "../ci-context.ts";
 import type { CiJob } from "../ci-log.ts";
+import { latePlansOf, onlyLateDevices } from "../../plans/lifecycle/plan-questions.ts";
+import type { ChangePlan } from "../../../plan/lifecycle/change.ts";
 
 export interface Delivery {
   /** The names of the devices that lack the change, and get it when they answer. */
@@ -63,7 +63,7 @@ export async function awaitsLateOutcome(store: GraphStore, view: PlanView): Prom
   const { plan } = view.plan;
   const outcomes = await store.outcomes(plan);
   const open = new Set(outcomes.filter(({ outcome }) => outcome.kind !== "applied").map(({ device }) => device));
-  const isUnrecorded = ({ plan: { lateDevice = "" }, state }: PlanView): boolean =>
+  const isUnrecorded = ({ lateDevice = "", state }: ChangePlan): boolean =>
     state === PlanState.applying || (state === PlanState.applied && (open.size === 0 || open.has(lateDevice)));
-  return (await latePlans(store, plan)).some(isUnrecorded);
+  return (await latePlansOf(store, view)).some(isUnrecorded);
 }

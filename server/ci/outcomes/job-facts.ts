@@ -2,9 +2,7 @@
 import { PlanState } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import { givenApprovals } from "../../../graph/reads/plan-reads.ts";
-import type { GraphStore } from "../../../graph/store.ts";
 import { awaitedWindow } from "../../calendars/rollout-wait.ts";
-import { awaitsCarriedApprovals, awaitsReplacement } from "../../commits/separate/held-commits.ts";
 import { supersededText } from "../../commits/superseded.ts";
 import { heldChangesOf } from "../../plans/holds/held-changes.ts";
 import { planOutcomes, presentReasons, waitsFor } from "../../plans/plan-views.ts";
@@ -13,8 +11,10 @@ import type { CiContext } from "../ci-context.ts";
 import type { PlanFacts } from "../report-text.ts";
 import { procedureCommands } from "../../procedures/continue-procedure.ts";
 import { procedureStatus } from "../../procedures/procedure-status.ts";
+import { awaitsCarriedApprovals, awaitsReplacement } from "../../plans/lifecycle/plan-questions.ts";
 
-export async function planFacts(store: GraphStore, view: PlanView, earlier: readonly PlanView[]): Promise<PlanFacts> {
+export async function planFacts(context: CiContext, view: PlanView, earlier: readonly PlanView[]): Promise<PlanFacts> {
+  const { store } = context;
   const { plan, digest } = view.plan;
   const outcomes = await planOutcomes(store, await store.outcomes(plan));
   return {
@@ -26,7 +26,7 @@ export async function planFacts(store: GraphStore, view: PlanView, earlier: read
     staleSummary: await staleSummary(store, view, { outcomes }),
     isPlannedAgain: (view.state === PlanState.stale && (await awaitsReplacement(store, view))) || undefined,
     revision: view.latest.revision,
-    waitsFor: (await waitsFor(store, view)) ?? (await awaitedWindow(store, view)),
+    waitsFor: (await waitsFor(context, view)) ?? (await awaitedWindow(store, view)),
     approvers: givenApprovals(await store.approvals(plan)).map(({ approver }) => approver),
     // While a plan runs, a large one would be reported again for each device.
     outcomes:
@@ -42,8 +42,8 @@ export async function planFacts(store: GraphStore, view: PlanView, earlier: read
 /** A person refreshes a held plan to move its window. The old window is then no failure: the approval must name a new one. */
 export async function holdFacts(context: CiContext, view: PlanView): Promise<Pick<PlanFacts, "held" | "needsWindow">> {
   if (view.state !== PlanState.waiting || (await awaitsCarriedApprovals(context.store, view))) return {};
-  const [held] = await heldChangesOf(context, view);
+  const [held] = await heldChangesOf(context, { view });
   if (held === undefined || view.plan.isAutomatic === true) return { held: held?.message };
-  const [remaining] = await heldChangesOf(context, view, "start");
+  const [remaining] = await heldChangesOf(context, { view, condition: "start" });
   return remaining === undefined ? { needsWindow: true } : { held: remaining.message };
 }

@@ -17,12 +17,12 @@ import { supersededText } from "../../commits/superseded.ts";
 import { changesOn } from "../../plans/holds/planned-changes.ts";
 import { type ChangesByDevice, sentSince } from "../../plans/holds/unsent-changes.ts";
 import { type PlanParts, planScope } from "../../plans/plan-scope.ts";
-import { isOpen } from "../../plans/plan-views.ts";
 import { appliedDevices, planParts, revisionBody, unlessPruned } from "../../plans/stored-plan.ts";
 import { devicesLacking, devicesLackingChange } from "../../plans/unfinished-plans.ts";
 import { unappliedJobs } from "../branch-history.ts";
 import type { CiContext } from "../ci-context.ts";
 import type { CiJob } from "../ci-log.ts";
+import { isOpen } from "../../../plan/lifecycle/change.ts";
 
 export interface SentLater {
   /** Oldest first. Undefined unless they have sent the whole change. */

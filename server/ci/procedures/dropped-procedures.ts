@@ -5,12 +5,12 @@ import { PlanState } from "../../../contract/plan-state.ts";
 import { supersede, supersedeUnstored, supersededText } from "../../commits/superseded.ts";
 import { planOfSubmission } from "../../new-id.ts";
 import { decide } from "../../plans/decisions/decide.ts";
-import { isUndecided } from "../../plans/plan-views.ts";
 import { RequestError } from "../../request-error.ts";
 import { ancestorsAmong } from "../branch-history.ts";
 import type { CiContext } from "../ci-context.ts";
 import type { CiJob } from "../ci-log.ts";
 import { type Attempt, attemptOf, attemptText, procedureDigest, procedureJobs } from "./procedure-jobs.ts";
+import { isUndecided } from "../../../plan/lifecycle/change.ts";
 
 type Content = CiApplyRequest["content"];
 

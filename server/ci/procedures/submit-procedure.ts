@@ -2,7 +2,6 @@
 import type { CiContent } from "../../../contract/api/ci/requests.ts";
 import { shortCommit } from "../../../contract/commit.ts";
 import type { PlanLink } from "../../../contract/workflows.ts";
-import { isUndecided } from "../../plans/plan-views.ts";
 import { draftProcedure, submitProcedure } from "../../procedures/start-procedure.ts";
 import type { CiContext } from "../ci-context.ts";
 import { type CiJob, pullKey } from "../ci-log.ts";
@@ -11,6 +10,7 @@ import { cancelNotes, endAttempts } from "./dropped-procedures.ts";
 import { type DirectoryPut, requireOnlyProcedure } from "./only-procedure.ts";
 import { otherRunWarnings } from "./other-runs.ts";
 import { type Attempt, attemptText, procedureRefusal } from "./procedure-jobs.ts";
+import { isUndecided } from "../../../plan/lifecycle/change.ts";
 
 type Options = CiContent["options"];
 

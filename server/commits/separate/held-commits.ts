@@ -5,8 +5,6 @@ import { inCreationOrder } from "../../../graph/plans/plan-view.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { CacheContext } from "../../caches.ts";
-import { mayBeCarried } from "../../plans/carry/lasting-approvals.ts";
-import { markOf } from "../../plans/carry/plan-marks.ts";
 import { approvedHold, isLifted } from "../../plans/holds/holds.ts";
 import { planSubject } from "../../plans/plan-subject.ts";
 import { committedRevision, planContents, unlessPruned } from "../../plans/stored-plan.ts";
@@ -14,6 +12,7 @@ import { separateCommit } from "../origins.ts";
 import { supersededText } from "../superseded.ts";
 import { type Footprint, asSeparate, proposalFootprint } from "./footprint.ts";
 import { isOutstanding } from "./separate-commits.ts";
+import { awaitsCarriedApprovals, awaitsReplacement } from "../../plans/lifecycle/plan-questions.ts";
 
 export interface HeldCommit {
   readonly view: PlanView;
@@ -71,16 +70,4 @@ async function isHeld(store: GraphStore, view: PlanView, commit: PutCommit): Pro
   if (view.state !== PlanState.waiting) return separateCommit(store, commit) !== undefined;
   const earlier = (await awaitsCarriedApprovals(store, view)) ? await store.plan(view.plan.follows ?? "") : undefined;
   return earlier !== undefined && isHeld(store, earlier, commit);
-}
-
-/** Tenure made the plan, and is about to give it the approvals of the one before. */
-export async function awaitsCarriedApprovals(store: GraphStore, { plan, state }: PlanView): Promise<boolean> {
-  if (state !== PlanState.waiting || plan.isAutomatic !== true) return false;
-  return (await markOf(store, plan.plan, "Spoiled")) === undefined;
-}
-
-export async function awaitsReplacement(store: GraphStore, view: PlanView): Promise<boolean> {
-  const { plan } = view.plan;
-  if (!(await mayBeCarried(store, view)) || (await markOf(store, plan, "Overdue")) !== undefined) return false;
-  return (await store.planIndex()).refreshes(plan).length === 0;
 }

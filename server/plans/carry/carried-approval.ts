@@ -3,20 +3,19 @@ import { PlanState } from "../../../contract/plan-state.ts";
 import { entriesFor } from "../../../graph/documents/shared-documents.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import { type TimedApproval, commonWindow, hasExpired, utcText } from "../../../plan/approval/approval-window.ts";
+import { type TimedApproval, commonWindow, utcText } from "../../../plan/approval/approval-window.ts";
 import { reasonsLine } from "../../../plan/review/reason.ts";
 import type { CacheKind } from "../../caches.ts";
 import { allowedSpan, earliest, planSchedule } from "../../calendars/schedule.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { approverStanding, lapsedApprovals } from "../decisions/approver-standing.ts";
 import { readSection } from "../plan-document.ts";
-import { isUndecided } from "../plan-views.ts";
 import { planContents, planWindow, revisionBody } from "../stored-plan.ts";
-import { catchUpStop } from "./catch-up-stops.ts";
 import { changeParts, readPart } from "./change-parts.ts";
 import { type DevicePart, changeDifferences, partDifference } from "./compare-changes.ts";
-import { type Approval, approvalsOf, mayBeCarried } from "./lasting-approvals.ts";
-import { owedChanges } from "./owed-changes.ts";
+import { type Approval, approvalsOf, readChange } from "../lifecycle/read-change.ts";
+import { planIn } from "../../../plan/lifecycle/change.ts";
+import { whyNotCarried } from "../../../plan/lifecycle/carrying.ts";
 
 type CarriedApproval =
   | { readonly kind: "carried"; readonly times: TimedApproval; readonly from: string }
@@ -51,34 +50,25 @@ export async function carryObstacle(
   earlier: PlanView,
   view: PlanView,
 ): Promise<string | undefined> {
-  const { store } = context;
-  const window = await planWindow(store, earlier.plan.plan);
-  if (!isSucceededBy(earlier, view) || !(await mayBeCarried(store, earlier))) return "that plan was ended";
-  if (hasExpired(window, Date.now())) return `they expired at ${utcText(window.until ?? 0)}`;
-  if (await isUsed(store, earlier, view)) return "another plan has used them";
-  const { lateDevice } = view.plan;
+  const change = await readChange(context.store, earlier);
+  const before = planIn(change, earlier.plan.plan);
+  const plan = planIn(change, view.plan.plan);
+  if (before === undefined || plan === undefined) return "that plan was ended";
   const obstacle =
-    lateDevice === undefined
-      ? await replacementObstacle(store, earlier)
-      : await lateObstacle(context, earlier, lateDevice);
+    whyNotCarried(change, before, plan, Date.now()) ??
+    (plan.lateDevice === undefined ? await endedWindow(context.store, earlier) : await anyLapsed(context, earlier));
   return obstacle ?? ((await differences(context, earlier, view)).join("; ") || undefined);
 }
 
-async function replacementObstacle(store: GraphStore, earlier: PlanView): Promise<string | undefined> {
-  const refreshes = (await store.planIndex()).refreshes(earlier.plan.plan);
-  if (refreshes.some(({ plan }) => plan.isAutomatic !== true)) return "a person has refreshed that plan";
-  // The new plan must not move to a later window than the one in which the earlier plan was due.
+/** The new plan must not move to a later window than the one in which the earlier plan was due. */
+async function endedWindow(store: GraphStore, earlier: PlanView): Promise<string | undefined> {
   const due = allowedSpan(await planWindow(store, earlier.plan.plan), Date.parse(earlier.latest.time));
   const end = earliest((await planSchedule(store, earlier.plan, due))[0])?.span.until ?? Infinity;
   return end <= Date.now() ? `the window of that plan ended at ${utcText(end)}` : undefined;
 }
 
-async function lateObstacle(context: ServerContext, earlier: PlanView, device: string): Promise<string | undefined> {
-  const { store } = context;
-  if ((await owedChanges(store, earlier, device)).length === 0) return "the device no longer owes the change";
-  const stop = await catchUpStop(store, earlier);
-  if (stop !== undefined) return stop.message;
-  // The plan of one device may need fewer approvals than the change did.
+/** The plan of one device may need fewer approvals than the change did. */
+async function anyLapsed(context: ServerContext, earlier: PlanView): Promise<string | undefined> {
   return reasonsLine(await lapsedApprovals(context, earlier)) || undefined;
 }
 
@@ -92,26 +82,6 @@ function differences(context: ServerContext, earlier: PlanView, view: PlanView):
     const difference = partDifference(approved.devices.get(lateDevice), now);
     return difference === undefined ? [] : [`${now?.name ?? lateDevice}: ${difference}`];
   });
-}
-
-/** False if a person ended the earlier plan, or it ran after all. */
-export function isSucceededBy({ state, latest }: PlanView, { plan }: PlanView): boolean {
-  if (plan.lateDevice !== undefined) return state === PlanState.partial;
-  return (
-    state === PlanState.stale || (state === PlanState.withdrawn && latest.comment === `replaced by plan ${plan.plan}`)
-  );
-}
-
-/** A late device may get another attempt after one that sent nothing. */
-async function isUsed(store: GraphStore, earlier: PlanView, { plan: own }: PlanView): Promise<boolean> {
-  for (const other of (await store.planIndex()).refreshes(earlier.plan.plan)) {
-    const { plan, lateDevice } = other.plan;
-    if (plan === own.plan || lateDevice !== own.lateDevice) continue;
-    if (!(await approvalsOf(store, plan)).some(({ carriedFrom }) => carriedFrom !== undefined)) continue;
-    const wasSent = (await store.outcomes(plan)).some(({ outcome }) => outcome.kind !== "not-applied");
-    if (lateDevice === undefined || wasSent || isUndecided(other) || other.state === PlanState.applying) return true;
-  }
-  return false;
 }
 
 async function latePart(

@@ -8,33 +8,24 @@ import type { RequestContext } from "../../request-context.ts";
 import { RequestError } from "../../request-error.ts";
 import { decide } from "../decisions/decide.ts";
 import { findPlan } from "../find-plan.ts";
-import { isOpen } from "../plan-views.ts";
 import { knownStaleness } from "../staleness/plan-staleness.ts";
-import { carryObstacle, isSucceededBy } from "./carried-approval.ts";
-import { type Approval, approvalsOf } from "./lasting-approvals.ts";
-import { markOf, setMark } from "./plan-marks.ts";
-import { awaitedTurn } from "./rollout-turns.ts";
+import { carryObstacle } from "./carried-approval.ts";
+import { type Approval, approvalsOf } from "../lifecycle/read-change.ts";
+import { recordFact } from "../../../graph/plans/plan-facts.ts";
 
 export async function carryOver(context: RequestContext, view: PlanView): Promise<void> {
   const { store } = context;
-  const { plan, author, follows = "" } = view.plan;
-  const earlier = await store.plan(follows);
-  if (earlier === undefined || isOpen(earlier) || (await markOf(store, plan, "Spoiled")) !== undefined) return;
+  const { plan, follows = "", lateDevice } = view.plan;
+  const earlier = await findPlan(store, follows);
   const given = new Set((await approvalsOf(store, plan)).map(({ approver }) => approver));
-  if (given.size === 0 && !isSucceededBy(earlier, view)) {
-    const comment = `plan ${follows} is ${earlier.state}`;
-    await decide(context, plan, { name: Message.withdraw, args: { actor: author, comment } });
-    return;
-  }
   const missing = (await approvalsOf(store, follows)).filter(({ approver }) => !given.has(approver));
-  const isLate = view.plan.lateDevice !== undefined;
-  if ((missing.length === 0 && !isLate) || (await awaitedTurn(store, earlier, view)) !== undefined) return;
   const obstacle = (await carryObstacle(context, earlier, view)) ?? (await lateStaleness(context, view));
   const refusals = obstacle === undefined ? await approveAgain(context, view, missing) : [obstacle];
   // A plan that lacked approvals before goes on collecting them. That of a late device had all it needed.
-  if ((refusals.length === 0 && !isLate) || (await findPlan(store, plan)).state !== PlanState.waiting) return;
+  if (refusals.length === 0 && lateDevice === undefined) return;
+  if ((await findPlan(store, plan)).state !== PlanState.waiting) return;
   const reason = refusals.join("; ") || "it needs further approvals";
-  await setMark(store, plan, "Spoiled", `the approvals of plan ${follows} do not carry over: ${reason}`);
+  await recordFact(store, plan, "Spoiled", `the approvals of plan ${follows} do not carry over: ${reason}`);
 }
 
 /** A later change may have replaced a part of the one that the device owes. */

@@ -8,8 +8,8 @@ import { createMutex } from "../../../graph/mutex.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { RefusedError } from "../../refused-error.ts";
 import { findPlan } from "../find-plan.ts";
-import { isDue, latePlans } from "./owed-changes.ts";
-import { isReplaced } from "./stale-changes.ts";
+import { hasSuccessor } from "../../../plan/lifecycle/carrying.ts";
+import { readChange, readPlan } from "../lifecycle/read-change.ts";
 
 const successorLock = createMutex();
 
@@ -25,15 +25,14 @@ export async function putUnlessDuplicate(
   }
   await successorLock.run(async () => {
     const isRepeat = (await store.plan(plan)) !== undefined;
-    if (!isRepeat && (await hasSuccessor(store, follows, lateDevice))) throw duplicateError(follows);
+    if (!isRepeat && (await isContinued(store, follows, lateDevice))) throw duplicateError(follows);
     await put();
   });
 }
 
-async function hasSuccessor(store: GraphStore, plan: string, lateDevice: string | undefined): Promise<boolean> {
-  if (lateDevice === undefined) return isReplaced(store, await findPlan(store, plan));
-  const attempts = (await latePlans(store, plan)).filter((each) => each.plan.lateDevice === lateDevice);
-  return !(await isDue(store, { attempts }));
+async function isContinued(store: GraphStore, plan: string, lateDevice: string | undefined): Promise<boolean> {
+  const view = await findPlan(store, plan);
+  return hasSuccessor(await readChange(store, view), await readPlan(store, view), lateDevice);
 }
 
 function duplicateError(plan: string): RefusedError {

@@ -5,31 +5,23 @@ import { givenApprovals } from "../../../graph/reads/plan-reads.ts";
 import { type StoreErrorCode, isStoreError } from "../../../graph/store-error.ts";
 import { describeProgress } from "../../../plan/approval/approvals.ts";
 import type { ServerContext } from "../../server-context.ts";
-import { planWindow } from "../stored-plan.ts";
-import {
-  type TimedApproval,
-  commonWindow,
-  conditionOf,
-  timedApproval,
-  windowRefusal,
-} from "../../../plan/approval/approval-window.ts";
+import { planWindow, isDeferred } from "../stored-plan.ts";
+import { conditionOf } from "../../../plan/approval/approval-window.ts";
 import { type ApproveArgs, Message } from "../../../contract/messages.ts";
 import { workflowId } from "../../../contract/workflows.ts";
 import { UNVERIFIED, unsignedRefusal } from "../../identity/access-control.ts";
 import type { StepRuntime } from "../../step-runtime.ts";
-import { checkApproval } from "./approval-rules.ts";
 import { statedSource } from "./stated-source.ts";
-import { heldChangesOf } from "../holds/held-changes.ts";
 import { expectHold } from "../holds/holds.ts";
-import { carriedApproval } from "../carry/carried-approval.ts";
 import type { CalendarTerms } from "../../../contract/activities/calendar.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import type { Reason } from "../../../plan/review/reason.ts";
-import { startVerdict } from "../../calendars/calendar-guard.ts";
 import { storedCalendars } from "../../calendars/stored-calendars.ts";
-import { isDeferred } from "../../calendars/wake-plans.ts";
-import { reservedAtStart } from "../../procedures/run/reservations.ts";
+import { type CountedApproval, judgeApproval } from "./judge-approval.ts";
+import { type Refusal, refusal } from "./refusal.ts";
+import { approvalsOf } from "../lifecycle/read-change.ts";
+import { areLasting } from "../../../plan/lifecycle/lasting-approvals.ts";
+import { recordFact } from "../../../graph/plans/plan-facts.ts";
 
 export function approvalSteps(
   context: ServerContext,
@@ -39,89 +31,15 @@ export function approvalSteps(
   const refusalKey = (plan: string): string => `refuse/${plan}/${runtime.activityId()}`;
   return {
     async journalApproval({ plan, approve }) {
-      const isTrusted = isAuthentic(context, plan, approve);
-      const source = isTrusted ? statedSource(approve) : {};
-      const refuse = async (code: string, message: string) => {
-        await context.store.recordRefusal({
-          plan,
-          what: "approve",
-          actor: isTrusted ? approve.approver : UNVERIFIED,
-          code,
-          message,
-          ...source,
-          key: refusalKey(plan),
-        });
-        return { kind: "refused" as const, code, message };
-      };
       const view = await context.store.plan(plan);
       if (view === undefined) return { kind: "refused", code: "unknown-plan", message: `there is no plan ${plan}` };
-      if (!isTrusted) {
-        const { code, message } = unsignedRefusal("the approval");
-        return refuse(code, message);
-      }
-      const { approval: needs = { approvals: 1 } } = view.plan;
-      const { approver } = approve;
-      const verdict = await checkApproval(context, view, {
-        approver,
-        isUser: context.access?.hasUsers() === true,
-        ...source,
-      });
-      if (verdict.kind === "refused" && verdict.code !== "already-approved")
-        return refuse(verdict.code, verdict.message);
-      // A repeat finds its record whatever key it was written under: those of earlier versions named no approver.
-      const earlier = (await context.store.approvals(plan)).filter((entry) => entry.kind === "approval");
-      const own = earlier.find((each) => each.approver === approver);
-      const isRepeat = own !== undefined;
-      const times = { now: Date.now(), earlier, expiresAfterMs: context.approvalPolicy.expiresAfterMs };
-      const carried = approve.isCarried && !isRepeat ? await carriedApproval(context, view, approver) : undefined;
-      if (carried?.kind === "refused") return refuse("not-carried", carried.message);
-      const timed = carried?.times ?? timedApproval(approve, times);
-      const badWindow = isRepeat || carried ? undefined : windowRefusal(approve, times);
-      if (badWindow !== undefined) return refuse("bad-window", badWindow);
-      if (isRepeat && !approve.isCarried && isNarrower(timed, own))
-        return refuse(
-          "bad-window",
-          `${approver} has already approved plan ${plan} for another time; to change that, run: tenure plan refresh ${plan}`,
-        );
-      const condition = conditionOf(timed);
-      const [held] = isRepeat ? [] : await heldChangesOf(context, view, condition);
-      if (held !== undefined) return refuse(held.code, held.message);
-      const common = commonWindow([...earlier, timed]);
-      const start = isRepeat ? undefined : await startVerdict(context.store, view.plan, { window: common });
-      if (start?.kind === "never") return refuse(start.reason.code, withRemedy(start.reason));
-      const startsNow = start?.kind === "open" && timed.hold === "start" && common.start === "automatic";
-      const isLast = verdict.kind === "counts" && verdict.leadsTo === PlanState.applying;
-      const [reserved] = startsNow && isLast ? await reservedAtStart(context, view) : [];
-      if (reserved !== undefined) return refuse(reserved.code, reserved.message);
-      if (condition !== undefined || start?.kind === "closed") expectHold(context.store, plan);
-      try {
-        if (verdict.kind === "counts")
-          await context.store.recordApproval({
-            plan,
-            digest: approve.digest,
-            approver,
-            comment: approve.comment,
-            ...timed,
-            carry: approve.carry === true || carried !== undefined || undefined,
-            carriedFrom: carried?.from,
-            groups: verdict.as.groups,
-            teamsOnly: verdict.as.teamsOnly,
-            isDeferred: start?.kind === "closed",
-            ...source,
-            key: `approve/${plan}/${approver}`,
-          });
-      } catch (error) {
-        if (isStoreError(error) && REFUSED_APPROVALS.has(error.code)) return refuse(error.code, error.message);
-        throw error;
-      }
-      const approved = await context.store.plan(plan);
-      const state = approved?.state;
-      const window = await planWindow(context.store, plan);
-      if (approved !== undefined && (state === PlanState.held || state === PlanState.applying))
-        return { kind: "approved", state, window, ...(await calendarTerms(context.store, approved)) };
-      if (state !== PlanState.waiting) return refuse("wrong-state", `plan ${plan} is ${state ?? "gone"}, not waiting`);
-      const given = givenApprovals(await context.store.approvals(plan));
-      return { kind: "counted", progress: describeProgress(needs, given), window };
+      const isTrusted = isAuthentic(context, plan, approve);
+      const answer = isTrusted ? await takeApproval(context, view, approve) : unsignedRefusal("the approval");
+      if (answer.kind !== "refused") return answer;
+      const { code, message } = answer;
+      const by = isTrusted ? { actor: approve.approver, ...statedSource(approve) } : { actor: UNVERIFIED };
+      await context.store.recordRefusal({ plan, what: "approve", ...by, code, message, key: refusalKey(plan) });
+      return { kind: "refused", code, message };
     },
 
     async journalRefusal({ plan, actor, what, code, message }) {
@@ -137,14 +55,59 @@ export function approvalSteps(
   };
 }
 
-function withRemedy({ message, remedy }: Reason): string {
-  return remedy === undefined ? message : `${message}. To continue: ${remedy}`;
+type Answer = Awaited<ReturnType<GraphActivities["journalApproval"]>>;
+
+async function takeApproval(context: ServerContext, view: PlanView, approve: ApproveArgs): Promise<Answer> {
+  const { approver, hold, at, until, carry, isCarried } = approve;
+  const isUser = context.access?.hasUsers() === true;
+  const request = { approver, isUser, hold, at, until, carry, isCarried, ...statedSource(approve) };
+  const judgement = await judgeApproval(context, view, request);
+  if (judgement.kind === "refused") return judgement;
+  const refused = judgement.kind === "counts" ? await record(context.store, view, approve, judgement) : undefined;
+  return refused ?? answerAfter(context.store, view);
 }
 
-/** Empty without calendars, so that the workflow takes the steps of earlier releases. */
-async function calendarTerms(store: GraphStore, view: PlanView): Promise<CalendarTerms> {
+/** The store counts the approvals again, atomically with its write, and so may still refuse. */
+async function record(
+  store: GraphStore,
+  { plan: { plan } }: PlanView,
+  approve: ApproveArgs,
+  { as, terms, isDeferred: waits }: CountedApproval,
+): Promise<Refusal | undefined> {
+  const { digest, approver, comment } = approve;
+  if (conditionOf(terms) !== undefined || waits) expectHold(store, plan);
+  if (terms.carry) await recordFact(store, plan, "OutlastsPause", "");
+  const given = { plan, digest, approver, comment, ...terms, groups: as.groups, teamsOnly: as.teamsOnly };
+  try {
+    await store.recordApproval({
+      ...given,
+      isDeferred: waits,
+      ...statedSource(approve),
+      key: `approve/${plan}/${approver}`,
+    });
+    return undefined;
+  } catch (error) {
+    if (isStoreError(error) && REFUSED_APPROVALS.has(error.code)) return refusal(error.code, error.message);
+    throw error;
+  }
+}
+
+async function answerAfter(store: GraphStore, { plan: { plan, approval } }: PlanView): Promise<Answer> {
+  const view = await store.plan(plan);
+  const state = view?.state;
+  const window = await planWindow(store, plan);
+  if (view !== undefined && (state === PlanState.held || state === PlanState.applying))
+    return { kind: "approved", state, window, ...(await gateTerms(store, view)) };
+  if (state !== PlanState.waiting) return refusal("wrong-state", `plan ${plan} is ${state ?? "gone"}, not waiting`);
+  const given = givenApprovals(await store.approvals(plan));
+  return { kind: "counted", progress: describeProgress(approval ?? { approvals: 1 }, given), window };
+}
+
+/** Empty if nothing can make the plan wait, so that its workflow need not ask the gate before a scheduled start. */
+async function gateTerms(store: GraphStore, view: PlanView): Promise<CalendarTerms> {
   if (await isDeferred(store, view)) return { hasCalendars: true, isDeferred: true };
-  return (await storedCalendars(store)).length > 0 ? { hasCalendars: true } : {};
+  const mayWait = areLasting(await approvalsOf(store, view.plan.plan)) || (await storedCalendars(store)).length > 0;
+  return mayWait ? { hasCalendars: true } : {};
 }
 
 /** The signature covers the plan, the digest, the approver, the credential, the address and the window. */
@@ -158,8 +121,3 @@ const REFUSED_APPROVALS: ReadonlySet<string> = new Set<StoreErrorCode>([
   "wrong-state",
   "wrong-approver",
 ]);
-
-/** A second approval by one person is not recorded, so a window that it adds would be lost silently. */
-function isNarrower(again: TimedApproval, first: TimedApproval): boolean {
-  return (again.at ?? 0) > (first.at ?? 0) || (again.expires ?? Infinity) < (first.expires ?? Infinity);
-}

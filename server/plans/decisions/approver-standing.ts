@@ -7,8 +7,8 @@ import { isUndoDue } from "../../../plan/procedure/steps.ts";
 import type { Reason } from "../../../plan/review/reason.ts";
 import { rolesOfUser } from "../../identity/scopes/scope-refusal.ts";
 import type { ServerContext } from "../../server-context.ts";
-import { type Approval, approvalsOf } from "../carry/lasting-approvals.ts";
 import { checkApprover } from "./approval-rules.ts";
+import { type Approval, approvalsOf } from "../lifecycle/read-change.ts";
 
 type StandingContext = Pick<ServerContext, "store" | "access" | "approvalPolicy">;
 

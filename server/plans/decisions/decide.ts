@@ -3,7 +3,7 @@ import type { approveRequest } from "../../../contract/api/plans/requests.ts";
 import type { DecisionAnswer } from "../../../contract/api/plans/views.ts";
 import type { Output } from "../../../contract/api/schema.ts";
 import { type ApplyArgs, type ApproveArgs, Message } from "../../../contract/messages.ts";
-import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
+import { PlanState } from "../../../contract/plan-state.ts";
 import { workflowId } from "../../../contract/workflows.ts";
 import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
 import type { GraphStore } from "../../../graph/store.ts";
@@ -14,18 +14,29 @@ import type { RequestContext } from "../../request-context.ts";
 import { RequestError, badRequest, conflict } from "../../request-error.ts";
 import { findPlan } from "../find-plan.ts";
 import { moveWarnings } from "../moved-services.ts";
-import { isUndecided, waitsFor } from "../plan-views.ts";
-import { isEndedByLoss } from "../../losses/lost-plans.ts";
 import { endOrphan, orphanText } from "./orphans.ts";
 import { type DecisionSource, sourceOf } from "../../../contract/decision-source.ts";
 import { mergeInsteadOfRefresh } from "../../commits/diverged.ts";
-import { automaticSuccessor, requireCarriable, stopCarrying, stopCarryingAfterRun } from "../carry/carry-decisions.ts";
-import { latePlans } from "../carry/owed-changes.ts";
-import { startVerdict } from "../../calendars/calendar-guard.ts";
+import { waitsFor } from "../plan-views.ts";
+import { isOpen, isUndecided } from "../../../plan/lifecycle/change.ts";
+import { automaticSuccessor, lateDevicesOf, latePlansOf } from "../lifecycle/plan-questions.ts";
+import { approvalsOf } from "../lifecycle/read-change.ts";
+import { areLasting } from "../../../plan/lifecycle/lasting-approvals.ts";
+import { recordFact, factOf } from "../../../graph/plans/plan-facts.ts";
+import { judgeDecision } from "./judge-decision.ts";
+import { type Refusal, refusal } from "./refusal.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
+import type { PlanView } from "../../../graph/reads.ts";
+import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
+import { readHeader } from "../plan-document.ts";
 
 type Decision =
   | { readonly name: "approve"; readonly args: ApproveArgs }
-  | { readonly name: "reject" | "withdraw" | "apply" | "cancel"; readonly args: ApplyArgs };
+  | {
+      readonly name: "reject" | "withdraw" | "apply" | "cancel";
+      readonly args: ApplyArgs;
+      readonly isAutomatic?: true;
+    };
 
 export async function approvePlan(
   context: RequestContext,
@@ -60,43 +71,82 @@ export async function approvePlan(
   return {
     plan,
     state,
-    waitsFor: await waitsFor(context.store, { ...view, state }),
+    waitsFor: await waitsFor(context, { ...view, state }),
     notice: notices.length === 0 ? undefined : notices.join(". "),
   };
 }
 
+async function requireCarriable(store: GraphStore, { plan, direction, digest, step }: PlanRecord): Promise<void> {
+  if (step !== undefined) throw badRequest(`plan ${plan} is a step of a procedure; approve it without --carry`);
+  const { test, decommissioned } = await readHeader(store, digest);
+  if ((direction === "change" || direction === "enforce") && (test ?? decommissioned) === undefined) return;
+  throw badRequest(`--carry needs a plan that changes devices or services; approve plan ${plan} without it`);
+}
+
 export async function decide(context: RequestContext, plan: string, decision: Decision): Promise<DecisionAnswer> {
-  const { store, temporal } = context;
+  const { store } = context;
+  const view = await findPlan(store, plan);
+  const judgement = await judgeDecision(context, view, decision.name);
+  if (judgement.kind === "give-up") return giveUp(context, view, decision);
+  // An open plan's workflow gives that refusal itself, unless it knows the request as the repeat of an accepted one.
+  if (judgement.kind === "refused" && !isWrongOpenState(view, judgement))
+    return refuse(store, plan, decision, judgement);
+
+  const isCancel = decision.name === Message.cancel;
+  // A running plan can still end partial or stale, which then needs attention. This comes first, so that a crash loses nothing.
+  if (isCancel && view.state === PlanState.applying) await recordFact(store, plan, "Stopped", cancelText(decision));
+  const answer = await send(context, plan, decision);
+  if (await dismisses(store, view, decision)) await recordFact(store, plan, "Cancelled", cancelText(decision));
+  return answer;
+}
+
+/** Whether an accepted decision on a plan that has not started gives its change up. Only a cancel has no record of who did. */
+async function dismisses(store: GraphStore, view: PlanView, decision: Decision): Promise<boolean> {
+  if (decision.name === Message.approve || decision.name === Message.apply) return false;
+  if (!isUndecided(view) || decision.isAutomatic === true) return false;
+  return decision.name === Message.cancel || (await factOf(store, view.plan.plan, "Interrupted")) !== undefined;
+}
+
+function isWrongOpenState(view: PlanView, { code }: Refusal): boolean {
+  return code === "wrong-state" && isOpen(view);
+}
+
+function actorOf(decision: Decision): string {
+  return decision.name === Message.approve ? decision.args.approver : decision.args.actor;
+}
+
+function cancelText(decision: Decision): string {
+  const { comment } = decision.args;
+  return `cancelled by ${actorOf(decision)} at ${utcText(Date.now())}${comment === undefined ? "" : `: ${comment}`}`;
+}
+
+/** Ends the change of a plan that has ended. The plan keeps its state. */
+async function giveUp(context: RequestContext, view: PlanView, decision: Decision): Promise<DecisionAnswer> {
+  const { store } = context;
+  const { plan } = view.plan;
+  // It was open when data was lost, and recovery ends it.
+  if (view.state === PlanState.applied || view.state === PlanState.applying) return { plan, state: view.state };
+  const late = (await lateDevicesOf(store, view)).map(({ name }) => name);
+  if (areLasting(await approvalsOf(store, plan))) await recordFact(store, plan, "Stopped", cancelText(decision));
+  await recordFact(store, plan, "Cancelled", cancelText(decision));
+  for (const { id } of (await latePlansOf(store, view)).filter(isUndecided)) await decideIfOpen(context, id, decision);
+  const notice =
+    late.length === 0
+      ? `The change of plan ${plan} is cancelled`
+      : `${namesText(late)} will no longer get the change of plan ${plan}`;
+  return { plan, state: view.state, notice };
+}
+
+/** A refusal means that the plan has moved on. */
+export async function decideIfOpen(context: RequestContext, plan: string, decision: Decision): Promise<void> {
+  await decide(context, plan, decision).catch((error: unknown) => {
+    if (!(error instanceof RequestError) || error.status !== 409) throw error;
+  });
+}
+
+async function send({ store, temporal }: RequestContext, plan: string, decision: Decision): Promise<DecisionAnswer> {
   const { name, args } = decision;
-  const actor = decision.name === Message.approve ? decision.args.approver : decision.args.actor;
-  const { state, plan: record } = await findPlan(store, plan);
-  // Scripts end the open plans after a restore, which the server now does itself.
-  const isEnding = name === Message.withdraw || name === Message.cancel;
-  if (isEnding && (await isEndedByLoss(store, plan))) return { plan, state };
-  if (isEnding && (await stopCarrying(store, plan, actor))) {
-    for (const late of (await latePlans(store, plan)).filter(isUndecided))
-      await decide(context, late.plan.plan, decision);
-    return { plan, state, notice: "Tenure will not plan its change again" };
-  }
-  if (name === Message.cancel && state === PlanState.applying) await stopCarryingAfterRun(store, plan, actor);
   const updateId = await updateIdOf(store, plan, decision);
-  const refuse = async (code: string, message: string, remedy?: string): Promise<never> => {
-    await store.recordRefusal({
-      plan,
-      what: name,
-      actor,
-      code,
-      message,
-      ...sourceOf(args),
-      key: `${plan}/${updateId}`,
-    });
-    throw conflict(code, message, remedy ?? (await remedyOf(store, code, plan)));
-  };
-  if (FINAL_PLAN_STATES.has(state))
-    return refuse(state === PlanState.stale ? "stale" : "wrong-state", `plan ${plan} is ${state}`);
-  const start = name === Message.apply && state === PlanState.held ? await startVerdict(store, record) : undefined;
-  if (start !== undefined && start.kind !== "open")
-    return refuse(start.reason.code, start.reason.message, start.reason.remedy);
   const update = await temporal.update({ id: workflowId.planAndApply(plan), name, updateId, args });
   switch (update.kind) {
     case "answered": {
@@ -104,14 +154,16 @@ export async function decide(context: RequestContext, plan: string, decision: De
       if (reply.kind === "accepted") return { plan, state: reply.state };
       // The workflow records refused approvals itself.
       if (name === Message.approve) throw conflict(reply.code, reply.message, await remedyOf(store, reply.code, plan));
-      return refuse(reply.code, reply.message);
+      return refuse(store, plan, decision, reply);
     }
     case "rejected":
-      return refuse(update.code, update.message);
+      return refuse(store, plan, decision, refusal(update.code, update.message));
     case "closed": {
       const view = await findPlan(store, plan);
-      const ended = await endOrphan(store, view, name, { actor, comment: args.comment, ...sourceOf(args) });
-      return ended === undefined ? refuse("wrong-state", orphanText(store, view)) : { plan, state: ended };
+      const by = { actor: actorOf(decision), comment: args.comment, ...sourceOf(args) };
+      const state = await endOrphan(store, view, name, by);
+      if (state !== undefined) return { plan, state };
+      return refuse(store, plan, decision, refusal("wrong-state", orphanText(store, view)));
     }
     case "unanswered":
       throw new RequestError(503, {
@@ -120,6 +172,14 @@ export async function decide(context: RequestContext, plan: string, decision: De
         remedy: "check that a worker is running (tenure status), then repeat the command; it counts only once",
       });
   }
+}
+
+async function refuse(store: GraphStore, plan: string, decision: Decision, why: Refusal): Promise<never> {
+  const { code, message, remedy } = why;
+  const key = `${plan}/${await updateIdOf(store, plan, decision)}`;
+  const by = { actor: actorOf(decision), ...sourceOf(decision.args) };
+  await store.recordRefusal({ plan, what: decision.name, ...by, code, message, key });
+  throw conflict(code, message, remedy ?? (await remedyOf(store, code, plan)));
 }
 
 /**
@@ -136,7 +196,7 @@ async function updateIdOf(store: GraphStore, plan: string, { name, args }: Decis
 
 async function remedyOf(store: GraphStore, code: string, plan: string): Promise<string | undefined> {
   if (code === "wrong-digest") return `review the plan and its digest: tenure plan show ${plan}`;
-  const successor = await automaticSuccessor(store, plan);
+  const successor = await automaticSuccessor(store, await findPlan(store, plan));
   if (successor !== undefined) return `its change continues as plan ${successor}: tenure plan show ${successor}`;
   if (code !== "stale") return (await store.plan(plan))?.plan.isProcedure ? `tenure plan show ${plan}` : undefined;
   const merge = await mergeInsteadOfRefresh(store, await findPlan(store, plan));

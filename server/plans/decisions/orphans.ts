@@ -1,14 +1,14 @@
 /**
  * An orphaned plan is open but has no workflow: that was terminated, or the data directory was restored from a backup.
- * Recovery ends a plan that has an open transaction. Any other stays open until a person ends it.
+ * Recovery ends a plan that has an open transaction. `lost-workflows.ts` finds the others.
  */
 import { type DecisionArgs, Message } from "../../../contract/messages.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import { isUndecided } from "../plan-views.ts";
 import { journalledEnd } from "../../transactions/end-plan.ts";
 import { sourceOf } from "../../../contract/decision-source.ts";
+import { isUndecided } from "../../../plan/lifecycle/change.ts";
 
 interface PlanEnd {
   readonly state: PlanState;
@@ -45,13 +45,14 @@ export function orphanText(store: GraphStore, view: PlanView): string {
   return `plan ${plan} is ${view.state}, and its workflow has ended${advice}`;
 }
 
-async function idleEnd(store: GraphStore, view: PlanView): Promise<PlanEnd> {
+export async function idleEnd(store: GraphStore, view: PlanView): Promise<PlanEnd> {
   const reason = "its workflow ended unexpectedly; check its devices with tenure drift";
   return { ...(await journalledEnd(store, view, PlanState.failed)), reason };
 }
 
 function endOf(view: PlanView, decision: string, reason: string | undefined): PlanEnd | undefined {
   if (isUndecided(view) && decision === Message.withdraw) return { state: PlanState.withdrawn, reason };
+  if (isUndecided(view) && decision === Message.cancel) return { state: PlanState.cancelled, reason };
   if (isUndecided(view) && decision === Message.reject) return { state: PlanState.rejected, reason };
   if (isExporting(view) && decision === Message.cancel)
     return { state: PlanState.failed, reason: "its workflow ended during the export: see tenure site list" };
@@ -59,7 +60,7 @@ function endOf(view: PlanView, decision: string, reason: string | undefined): Pl
 }
 
 /** While it waits for devices, for example. */
-function isBetweenTransactions(store: GraphStore, view: PlanView): boolean {
+export function isBetweenTransactions(store: GraphStore, view: PlanView): boolean {
   if (view.state !== PlanState.applying || isExporting(view)) return false;
   return !store.transactions.list().some(({ plan }) => plan === view.plan.plan);
 }

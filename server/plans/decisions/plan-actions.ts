@@ -1,29 +1,30 @@
-/** What a caller can do with a plan now, and why not. Each request is still checked when it comes. */
+/** What a caller can do with a plan now, and why not. It asks the functions that judge each request. */
 import { planRoutes } from "../../../contract/api/plans/routes.ts";
 import { planScopeRefusal } from "../../identity/scopes/scope-refusal.ts";
 import type { PlanAction, PlanActions, PlanSummary } from "../../../contract/api/plans/views.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
-import { windowText } from "../../../plan/approval/approval-window.ts";
 import { type Caller, hasScopedRole, isUser } from "../../identity/caller.ts";
-import { supersededText } from "../../commits/superseded.ts";
 import type { RequestContext } from "../../request-context.ts";
-import { retryScope } from "../follow-ups/retry-scope.ts";
 import { revertRefusal } from "../follow-ups/revert-plan.ts";
 import { planLine } from "../plan-detail.ts";
-import { isUndecided } from "../plan-views.ts";
-import { planContents, planWindow, unlessPruned } from "../stored-plan.ts";
-import { checkApproval } from "./approval-rules.ts";
+import { planContents, unlessPruned } from "../stored-plan.ts";
 import type { DecisionSource } from "../../../contract/decision-source.ts";
-import { heldChangesOf } from "../holds/held-changes.ts";
 import { switchesCredentials } from "../planning/next-credentials.ts";
-import { startVerdict } from "../../calendars/calendar-guard.ts";
-import { stepRefusal, whyNotContinue } from "../../procedures/continue-procedure.ts";
+import { whyNotContinue } from "../../procedures/continue-procedure.ts";
+import { type DecisionJudgement, judgeDecision } from "./judge-decision.ts";
+import { judgeApproval } from "./judge-approval.ts";
+import { type RetryScope, continuesProcedure, judgeRetry } from "../follow-ups/retry-scope.ts";
+import { refreshRefusal } from "../follow-ups/refresh-plan.ts";
 
 const ALLOWED: PlanAction = { allowed: true };
 
 function refused({ code, message }: { readonly code: string; readonly message: string }): PlanAction {
   return { allowed: false, code, reason: message };
+}
+
+function actionOf(judgement: DecisionJudgement | RetryScope): PlanAction {
+  return judgement.kind === "refused" ? refused(judgement) : ALLOWED;
 }
 
 export async function planActions(
@@ -34,8 +35,6 @@ export async function planActions(
   const { store } = context;
   const { state } = view;
   const line = await planLine(context, view);
-  const wrongState = refused({ code: "wrong-state", message: `plan ${line.plan} is ${state}` });
-  const when = (isPossible: boolean): PlanAction => (isPossible ? ALLOWED : wrongState);
   const withRole = async (name: ActionName, check: () => PlanAction | Promise<PlanAction>): Promise<PlanAction> => {
     const roles = [planRoutes[`POST /v1/plans/:plan/${name}`].role].flat();
     if (roles.some((role) => caller.roles.includes(role))) return check();
@@ -50,6 +49,8 @@ export async function planActions(
     const message = `${actor} needs the role admin to ${name} a plan that switches credentials`;
     return refused({ code: "forbidden", message });
   };
+  const decision = (name: "reject" | "withdraw" | "cancel"): Promise<PlanAction> =>
+    withRole(name, async () => actionOf(await judgeDecision(context, view, name)));
   const continuing = (back?: true): Promise<PlanAction> =>
     withRole("continue", async () => {
       const refusal = await whyNotContinue(store, view, { actor, back });
@@ -60,36 +61,28 @@ export async function planActions(
     plan: line.plan,
     state,
     approve: await withRole("approve", async () => {
-      const verdict = await checkApproval(context, view, { approver: actor, isUser: isUser(caller), credential });
-      if (verdict.kind === "refused") return refused(verdict);
-      const [held] = await heldChangesOf(context, view, "start");
-      if (held !== undefined) return refused(held);
-      const start = await startVerdict(store, view.plan);
-      if (start.kind === "never") return refused(start.reason);
-      const isDeferred = start.kind === "closed" && verdict.leadsTo === PlanState.applying;
-      return staleRefusal(line) ?? { allowed: true, leadsTo: isDeferred ? PlanState.held : verdict.leadsTo };
+      const asked = await judgeDecision(context, view, "approve");
+      if (asked.kind === "refused") return refused(asked);
+      const request = { approver: actor, isUser: isUser(caller), credential, hold: "start" } as const;
+      const judgement = await judgeApproval(context, view, request);
+      if (judgement.kind === "repeat") return refused({ code: "already-approved", message: judgement.message });
+      if (judgement.kind === "refused") return refused(judgement);
+      return endingStale(line) ?? { allowed: true, leadsTo: judgement.leadsTo };
     }),
-    reject: await withRole("reject", () => when(isUndecided(view))),
-    withdraw: await withRole("withdraw", () => when(isUndecided(view))),
+    reject: await decision("reject"),
+    withdraw: await decision("withdraw"),
     apply: await withRole("apply", async () => {
-      if (state !== PlanState.held) return wrongState;
-      const start = await startVerdict(store, view.plan);
-      if (start.kind !== "open") return refused(start.reason);
-      const window = await planWindow(store, line.plan);
-      if ((window.at ?? 0) <= Date.now()) return staleRefusal(line) ?? ALLOWED;
-      return refused({ code: "bad-window", message: `plan ${line.plan} is approved only ${windowText(window)}` });
+      const action = actionOf(await judgeDecision(context, view, "apply"));
+      return (action.allowed ? endingStale(line) : undefined) ?? action;
     }),
-    cancel: await withRole("cancel", () => when(state === PlanState.applying)),
+    cancel: await decision("cancel"),
     retry: await withRole("retry", async () => {
-      const scope = await retryScope(store, view, []);
-      return scope.kind === "refused" ? refused(scope) : ALLOWED;
+      if (continuesProcedure(view)) return continuing();
+      return actionOf(await judgeRetry(context, view, []));
     }),
     refresh: await withRole("refresh", async () => {
-      const message = supersededText(store, view);
-      if (message !== undefined) return refused({ code: "superseded", message });
-      if (state === PlanState.applying || state === PlanState.applied) return wrongState;
-      if (view.plan.step !== undefined) return refused(stepRefusal(view));
-      return withCredentialsRight("refresh");
+      const refusal = refreshRefusal(store, view);
+      return refusal === undefined ? withCredentialsRight("refresh") : refused(refusal);
     }),
     revert: await withRole("revert", async () => {
       const refusal = await revertRefusal(store, view);
@@ -106,8 +99,8 @@ async function hasNextCredentials({ store }: RequestContext, { plan }: PlanView)
   return contents !== undefined && switchesCredentials(contents.options);
 }
 
-/** A stale per-device plan can still apply to its other devices. */
-function staleRefusal({ plan, staleBecause, policy, deviceCount }: PlanSummary): PlanAction | undefined {
+/** The request is accepted, but the plan will end stale. A stale per-device plan can still apply to its other devices. */
+function endingStale({ plan, staleBecause, policy, deviceCount }: PlanSummary): PlanAction | undefined {
   if (staleBecause === undefined || (policy === "per-device" && deviceCount > 1)) return undefined;
-  return refused({ code: "stale", message: `plan ${plan} is stale: ${staleBecause.join("; ")}` });
+  return { allowed: true, leadsTo: PlanState.stale, reason: `plan ${plan} is stale: ${staleBecause.join("; ")}` };
 }

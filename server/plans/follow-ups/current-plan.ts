@@ -1,6 +1,6 @@
 import type { PlanLookup } from "../../../graph/plans/plan-index.ts";
 import type { PlanView } from "../../../graph/reads.ts";
-import { isUndecided } from "../plan-views.ts";
+import { isUndecided } from "../../../plan/lifecycle/change.ts";
 
 /**
  * The plan to name in advice: the first that is not about to be withdrawn, or else the first of all.

@@ -1,17 +1,18 @@
 /** The commands that continue a plan which failed or is stale. */
-import type { NextCommand, PlanDetail } from "../../../contract/api/plans/views.ts";
+import type { NextCommand, PlanDetail, PlanSummary } from "../../../contract/api/plans/views.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { ownershipMode } from "../../changes/ownership-only.ts";
 import { supersededText } from "../../commits/superseded.ts";
 import { isOnlyOnDevices, planContents } from "../stored-plan.ts";
 import { canPlanAsShown } from "./as-shown.ts";
-import { retryScope } from "./retry-scope.ts";
+import { judgeRetry } from "./retry-scope.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { mergeInsteadOfRefresh } from "../../commits/diverged.ts";
 import { procedureCommands } from "../../procedures/continue-procedure.ts";
+import type { GoalContext } from "../staleness/changed-goals.ts";
 
-interface PlanFacts extends Pick<PlanDetail, "outcomes" | "staleBecause" | "revision"> {
+interface PlanFacts extends Pick<PlanDetail, "outcomes" | "staleBecause" | "revision">, Pick<PlanSummary, "change"> {
   /** `--allow-unrelated` applies to the plan and was not given. */
   readonly offersUnrelated: boolean;
 }
@@ -19,10 +20,11 @@ interface PlanFacts extends Pick<PlanDetail, "outcomes" | "staleBecause" | "revi
 const UNSENT: readonly PlanState[] = [PlanState.stale, PlanState.expired, PlanState.failed, PlanState.aborted];
 
 export async function nextCommands(
-  store: GraphStore,
+  context: GoalContext,
   view: PlanView,
   facts: PlanFacts,
 ): Promise<readonly NextCommand[] | undefined> {
+  const { store } = context;
   if (supersededText(store, view) !== undefined) return undefined;
   const { isProcedure, step } = view.plan;
   if (step !== undefined) return [{ purpose: "see its procedure", command: `tenure plan show ${step.procedure}` }];
@@ -42,8 +44,14 @@ export async function nextCommands(
   }
   if (view.state === PlanState.expired || view.state === PlanState.failed) return [refresh];
   if (view.state !== PlanState.aborted && view.state !== PlanState.partial) return undefined;
-  const scope = await retryScope(store, view, []);
-  if (scope.kind === "refused" && scope.code === "quarantined")
+  // A refresh would end the catch-up.
+  if (facts.change?.status === "pending" && facts.change.plan === plan)
+    return [
+      { purpose: "stop the catch-up", command: `tenure plan cancel ${plan}` },
+      { purpose: "undo it", command: `tenure plan revert ${plan}` },
+    ];
+  const scope = await judgeRetry(context, view, []);
+  if (scope.kind === "refused" && scope.code === "quarantined" && scope.remedy !== undefined)
     return [{ purpose: "end the quarantine", command: scope.remedy }];
   const hasChanged = facts.revision !== undefined || facts.outcomes.some(({ kind }) => kind === "applied");
   return [

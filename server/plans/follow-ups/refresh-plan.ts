@@ -24,6 +24,7 @@ import type { PlanLink, PlanOptions } from "../../../contract/workflows.ts";
 import { startLatePlan } from "./late-plan.ts";
 import { stepRefusal } from "../../procedures/continue-procedure.ts";
 import { followProcedure } from "../../procedures/start-procedure.ts";
+import { type Refusal, refusal } from "../decisions/refusal.ts";
 
 /** Paths travel in workflow payloads. */
 const MAX_PATHS = 200;
@@ -37,14 +38,8 @@ export async function refreshPlan(
 ): Promise<StartedSubmission> {
   const { store } = context;
   const view = await findPlan(store, plan);
-  if (view.state === PlanState.applying || view.state === PlanState.applied)
-    throw conflict("wrong-state", `plan ${plan} is ${view.state} and cannot be refreshed`);
-  if (view.plan.step !== undefined) {
-    const { code, message, remedy } = stepRefusal(view);
-    throw conflict(code, message, remedy);
-  }
-  const superseded = supersededText(store, view);
-  if (superseded !== undefined) throw conflict("superseded", superseded, "tenure plan list");
+  const refused = refreshRefusal(store, view);
+  if (refused !== undefined) throw conflict(refused.code, refused.message, refused.remedy);
   const corrected = asShown === true ? await storeShownEdit(store, view) : undefined;
   const { digest } = view.plan;
   const follows = { kind: "refresh", plan } as const;
@@ -73,6 +68,14 @@ export async function refreshPlan(
   };
   if (options.late !== undefined) return startLatePlan(context, view, { ...options.late, actor, follows }, options);
   return planAgain(context, view, { options, actor, follows, corrected });
+}
+
+export function refreshRefusal(store: GraphStore, view: PlanView): Refusal | undefined {
+  if (view.state === PlanState.applying || view.state === PlanState.applied)
+    return refusal("wrong-state", `plan ${view.plan.plan} is ${view.state} and cannot be refreshed`);
+  if (view.plan.step !== undefined) return { kind: "refused", ...stepRefusal(view) };
+  const superseded = supersededText(store, view);
+  return superseded === undefined ? undefined : refusal("superseded", superseded, "tenure plan list");
 }
 
 interface NewPlan {

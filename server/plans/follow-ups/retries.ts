@@ -1,16 +1,16 @@
 /** Reopens a plan for another attempt. */
 import type { PlanControl } from "../../../contract/activities/plan.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
-import { retryScope } from "./retry-scope.ts";
+import { judgeRetry } from "./retry-scope.ts";
 import { committedRevision, planCommit, planContents, planWindow } from "../stored-plan.ts";
 import type { PlanView } from "../../../graph/reads.ts";
-import type { GraphStore } from "../../../graph/store.ts";
 import { RefusedError } from "../../refused-error.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { loadList, storeList } from "../../../graph/documents/stored-list.ts";
 import { attemptDevices } from "../../transactions/rollout/rollouts.ts";
 import { originLocks } from "../../../contract/commit.ts";
 import { planForWorkflow } from "../plan-for-workflow.ts";
+import { takeUpAgain } from "../../../graph/plans/plan-facts.ts";
 
 type ReopenRequest = Omit<Parameters<PlanControl["reopenPlan"]>[0], "devices"> & {
   readonly devices: readonly string[];
@@ -26,7 +26,7 @@ export function retrySteps(context: ServerContext): Pick<PlanControl, "reopenPla
       if (view === undefined) throw new RefusedError(`there is no plan ${plan}`, []);
       const revision = await committedRevision(store, view);
       const isRepeat = view.state === PlanState.applying && view.latest.comment === request.retry;
-      if (!isRepeat) await reopen(store, view, { ...request, devices });
+      if (!isRepeat) await reopen(context, view, { ...request, devices });
       const { sections, unreachable } = await planContents(store, view.plan);
       const retried = new Set(devices);
       const outcomes = await store.outcomes(plan);
@@ -56,15 +56,16 @@ export function retrySteps(context: ServerContext): Pick<PlanControl, "reopenPla
 
 /** Checks again what the API checked: a workflow can also be started directly in Temporal. */
 async function reopen(
-  store: GraphStore,
+  context: ServerContext,
   view: PlanView,
   { plan, retry, actor, devices }: ReopenRequest,
 ): Promise<void> {
-  const scope = await retryScope(store, view, devices);
+  const scope = await judgeRetry(context, view, devices);
   if (scope.kind === "refused") throw new RefusedError(scope.message, []);
   if (scope.devices.length > new Set(devices).size)
     throw new RefusedError(`plan ${plan} can only be retried on all its devices`, []);
-  await store.recordPlanState({
+  await takeUpAgain(context.store, plan);
+  await context.store.recordPlanState({
     plan,
     state: PlanState.applying,
     actor,

@@ -16,7 +16,7 @@ import { planContents } from "../stored-plan.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { continueProcedure } from "../../procedures/continue-procedure.ts";
 import { restartPlan } from "./restart-plan.ts";
-import { retryScope } from "./retry-scope.ts";
+import { continuesProcedure, judgeRetry } from "./retry-scope.ts";
 
 export async function retryPlan(
   context: RequestContext,
@@ -27,11 +27,9 @@ export async function retryPlan(
   const { store } = context;
   const retry = { id: newRunId("retry"), actor, waitForDevicesMs: request.waitForDevices };
   const view = await findPlan(store, plan);
-  // A retry must not confirm the step at which a running procedure waits.
-  const isStopped = view.plan.isProcedure && view.state !== PlanState.applying;
-  if (isStopped && request.devices.length === 0) return continueProcedure(context, plan, { actor });
+  if (continuesProcedure(view) && request.devices.length === 0) return continueProcedure(context, plan, { actor });
   const named = request.devices.length === 0 ? [] : (await findDevices(store, request.devices)).map(({ id }) => id);
-  const scope = await retryScope(store, view, named);
+  const scope = await judgeRetry(context, view, named);
   if (scope.kind === "refused") {
     const { code, message, remedy } = scope;
     await store.recordRefusal({ plan, what: "retry", actor, code, message, key: `${plan}/${retry.id}` });
@@ -43,7 +41,7 @@ export async function retryPlan(
   return { plan, state: PlanState.applying, notice };
 }
 
-async function retrySource(store: GraphStore, { plan }: PlanView, devices: List<string>): Promise<PlanSource> {
+export async function retrySource(store: GraphStore, { plan }: PlanView, devices: List<string>): Promise<PlanSource> {
   const { proposal, body } = plan;
   if (proposal !== undefined) return { kind: "change", proposal, body, devices, keys: [] };
   return driftSource(plan.direction, devices, (await planContents(store, plan)).paths);

@@ -9,19 +9,31 @@ import { lacksApprovals } from "../../transactions/fence.ts";
 import { quarantineOf } from "../../transactions/quarantine.ts";
 import { storedRollout } from "../../transactions/rollout/stored-rollout.ts";
 import type { Rollout } from "../../../plan/rollout/rollout.ts";
-import { startVerdict } from "../../calendars/calendar-guard.ts";
+import { type Refusal, refusal } from "../decisions/refusal.ts";
+import { mayStart } from "../start-gate.ts";
+import type { GoalContext } from "../staleness/changed-goals.ts";
+import { isWindowLost } from "../../../contract/lost-window.ts";
 
-export interface RetryRefusal {
-  readonly kind: "refused";
-  readonly code: string;
-  readonly message: string;
-  readonly remedy: string;
+export type RetryScope = { readonly kind: "devices"; readonly devices: readonly string[] } | Refusal;
+
+/** A retry of a stopped procedure continues it. It must not confirm the step at which a running one waits. */
+export function continuesProcedure({ plan, state }: PlanView): boolean {
+  return plan.isProcedure === true && state !== PlanState.applying;
 }
 
-export type RetryScope = { readonly kind: "devices"; readonly devices: readonly string[] } | RetryRefusal;
-
 /** `named` holds device ids; none means every device that failed. */
-export async function retryScope(store: GraphStore, view: PlanView, named: readonly string[]): Promise<RetryScope> {
+export async function judgeRetry(context: GoalContext, view: PlanView, named: readonly string[]): Promise<RetryScope> {
+  const scope = await retryScope(context.store, view, named);
+  if (scope.kind === "refused") return scope;
+  const start = await mayStart(context, view, { trigger: "retry", only: scope.devices });
+  if (start.kind === "start") return scope;
+  // A plan that has started cannot be held again.
+  const { code, message, remedy } = start.reason;
+  const inWindow = `retry it in a window, or run: tenure plan refresh ${view.plan.plan}`;
+  return refusal(code, message, isWindowLost(start.reason) ? inWindow : remedy);
+}
+
+async function retryScope(store: GraphStore, view: PlanView, named: readonly string[]): Promise<RetryScope> {
   const { plan } = view.plan;
   const refresh = `tenure plan refresh ${plan}`;
   const procedure = view.plan.isProcedure ? plan : view.plan.step?.procedure;
@@ -70,23 +82,7 @@ export async function retryScope(store: GraphStore, view: PlanView, named: reado
       `canary ${await nameOf(store, canary)} must be applied before other devices`,
       `retry it first, or choose another: ${refresh} --canary DEVICE`,
     );
-  const blocked = (await blockedDevice(store, devices, refresh)) ?? (await closedCalendar(store, view, devices));
-  return blocked ?? { kind: "devices", devices };
-}
-
-/** The retry of a per-device plan waits for each window. That of an all-or-nothing plan cannot be held again. */
-async function closedCalendar(
-  store: GraphStore,
-  { plan }: PlanView,
-  only: readonly string[],
-): Promise<RetryRefusal | undefined> {
-  const start = await startVerdict(store, plan, { only });
-  if (start.kind === "open" || (start.kind === "closed" && plan.policy === "per-device")) return undefined;
-  return refusal(
-    start.reason.code,
-    start.reason.message,
-    `retry it in a window, or run: tenure plan refresh ${plan.plan}`,
-  );
+  return (await blockedDevice(store, devices, refresh)) ?? { kind: "devices", devices };
 }
 
 function skippedCanary(
@@ -109,7 +105,7 @@ async function blockedDevice(
   store: GraphStore,
   devices: readonly string[],
   refresh: string,
-): Promise<RetryRefusal | undefined> {
+): Promise<Refusal | undefined> {
   for (const id of devices) {
     const { name = id, state = "removed" } = (await store.device(id)) ?? {};
     if (state === "removed") return refusal("wrong-device", `${name} was removed after the plan was made`, refresh);
@@ -122,8 +118,4 @@ async function blockedDevice(
 
 async function nameOf(store: GraphStore, id: string): Promise<string> {
   return (await store.device(id))?.name ?? id;
-}
-
-function refusal(code: string, message: string, remedy: string): RetryRefusal {
-  return { kind: "refused", code, message, remedy };
 }

@@ -7,7 +7,7 @@ import type { Condition } from "../../../plan/approval/approval-window.ts";
 import { type NodeChange, commonChanges, isAmong } from "../../../plan/approval/node-changes.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
 import type { Reason } from "../../../plan/review/reason.ts";
-import type { PendingWrites } from "../pending-change.ts";
+import type { PendingWrites, PendingStart } from "../pending-change.ts";
 import { touchesDevices } from "../plan-footprint.ts";
 import { type PlanParts, planScope } from "../plan-scope.ts";
 import { planCommit, planParts, unlessPruned } from "../stored-plan.ts";
@@ -49,16 +49,15 @@ export async function heldChanges(context: HoldContext, { plan, writes }: Pendin
   });
 }
 
-/** The same for a whole plan. An approval is refused, because a per-device plan commits its revision before any preflight. */
+/** The same for a whole plan, or its retry on some devices. */
 export async function heldChangesOf(
   context: HoldContext,
-  view: PlanView,
-  condition?: Condition,
+  { view, condition, only }: Pick<PendingStart, "view"> & Partial<Pick<PendingStart, "condition" | "only">>,
 ): Promise<readonly Reason[]> {
   const holds = await unmetHolds(context.store);
   const parts = holds.length === 0 ? undefined : await planParts(context.store, view.plan);
   if (parts === undefined) return [];
-  const devices = planScope(parts).map(({ device }) => device);
+  const devices = only ?? planScope(parts).map(({ device }) => device);
   return reasonsAgainst(context, holds, { view, devices, condition, changesOn: (id) => changesOn(context, parts, id) });
 }
 

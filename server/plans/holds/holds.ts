@@ -22,8 +22,12 @@ import { committedRevision, unlessPruned } from "../stored-plan.ts";
 import type { CacheContext } from "../../caches.ts";
 import { isRevertedInGit } from "./reverted-commit.ts";
 import type { Moment } from "../../../graph/plans/plan-view.ts";
-import { markOf, planAsSubject } from "../carry/plan-marks.ts";
 import { heldFor } from "../../calendars/schedule-views.ts";
+import { planAsSubject } from "../../../graph/plans/plan-facts.ts";
+import { readChain, readPlan } from "../lifecycle/read-change.ts";
+import { laterPlansOf } from "../lifecycle/plan-questions.ts";
+import { successorsOf } from "../../../plan/lifecycle/change.ts";
+import { awaitsCarriedApprovals } from "../../../plan/lifecycle/lasting-approvals.ts";
 
 export interface Hold {
   readonly view: PlanView;
@@ -103,8 +107,8 @@ export async function unmetHold(store: GraphStore, view: PlanView): Promise<Hold
 async function awaitsCalendar(store: GraphStore, { view, isDeferred }: Hold): Promise<boolean> {
   if (!isDeferred) return false;
   if (!FINAL_PLAN_STATES.has(view.state)) return true;
-  const next = (await refreshesOf(store, view.plan.plan)).find(({ plan }) => plan.isAutomatic === true);
-  return next?.state === PlanState.waiting && (await markOf(store, next.plan.plan, "Spoiled")) === undefined;
+  const chain = await readChain(store, view);
+  return successorsOf(chain, await readPlan(store, view)).some((next) => awaitsCarriedApprovals(chain, next));
 }
 
 /** Whether the hold ended with its plan or a Git revert, or passed to a refresh. */
@@ -159,27 +163,18 @@ async function isDropped(store: GraphStore, view: PlanView): Promise<boolean> {
   if ((await committedRevision(store, view)) !== undefined) return false;
   const put = await plannedPut(store, plan);
   if (put !== undefined && (put.directories !== undefined || put.commit !== undefined || put.isRefresh)) return false;
-  return (await refreshesOf(store, plan.plan)).length === 0;
+  return (await laterPlansOf(store, view)).length === 0;
 }
 
 /** A refresh that is approved with a condition of its own takes the hold over. */
-export async function isHandedOn(store: GraphStore, { plan }: PlanView): Promise<boolean> {
-  for (const next of await refreshesOf(store, plan.plan))
-    if ((await approvedHold(store, next))?.condition !== undefined || (await isHandedOn(store, next))) return true;
-  return false;
+export async function isHandedOn(store: GraphStore, view: PlanView): Promise<boolean> {
+  const later = await laterPlansOf(store, view);
+  return later.some(({ approvals }) => approvals.some((each) => conditionOf(each) !== undefined));
 }
 
 /** Whether the plan, or one that was made in its place, was applied. */
-export async function wasApplied(store: GraphStore, { plan, state }: PlanView): Promise<boolean> {
-  if (state === PlanState.applied) return true;
-  for (const next of await refreshesOf(store, plan.plan)) if (await wasApplied(store, next)) return true;
-  return false;
-}
-
-async function refreshesOf(store: GraphStore, id: string): Promise<readonly PlanView[]> {
-  // The plan of a late device takes over only a part of the change.
-  const late = (await store.plan(id))?.plan.lateDevice;
-  return (await store.planIndex()).refreshes(id).filter(({ plan }) => plan.lateDevice === late);
+export async function wasApplied(store: GraphStore, view: PlanView): Promise<boolean> {
+  return [view, ...(await laterPlansOf(store, view))].some(({ state }) => state === PlanState.applied);
 }
 
 /** A lift does not cover the approvals that follow it. */

@@ -1,7 +1,7 @@
 /** Warns of the approved changes that a plan would spoil, because it writes to their devices first. */
 import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
 import { isWithin } from "../../../model/path.ts";
-import type { NodeChange } from "../../../plan/approval/node-changes.ts";
+import { overlap } from "../../../plan/approval/node-changes.ts";
 import type { Reason } from "../../../plan/review/reason.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { touchesDevices } from "../plan-footprint.ts";
@@ -10,15 +10,14 @@ import type { PlanParts } from "../plan-scope.ts";
 import { appliedDevices, planCommit, planParts, unlessPruned } from "../stored-plan.ts";
 import { approvedHold, openHolds, unmetHolds } from "./holds.ts";
 import { type HoldContext, changesOn } from "./planned-changes.ts";
-import { mayBeCarried } from "../carry/lasting-approvals.ts";
 import { inCreationOrder } from "../../../graph/plans/plan-view.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { writtenDevices } from "../../calendars/schedule.ts";
-import { owedChanges } from "../carry/owed-changes.ts";
 import { unresolvedPartialPlans } from "../unfinished-plans.ts";
 import { heldFor } from "../../calendars/schedule-views.ts";
 import { separateCommit } from "../../commits/origins.ts";
+import { lateDevicesOf, mayBeCarried } from "../lifecycle/plan-questions.ts";
 
 interface Writer extends PlanParts {
   /** Absent in a preview. */
@@ -72,7 +71,7 @@ async function spoiledLateDevices(context: HoldContext, view: PlanView, writer: 
   const parts = isOwn ? undefined : await planParts(store, view.plan);
   if (parts === undefined) return [];
   const names: string[] = [];
-  for (const { device, name } of await owedChanges(store, view)) {
+  for (const { id: device, name } of await lateDevicesOf(store, view)) {
     const own = await changesOn(context, writer, device);
     if (own.length === 0) continue;
     const owed = await changesOn(context, parts, device);
@@ -117,13 +116,4 @@ async function staleDevices(context: HoldContext, view: PlanView, writer: PlanPa
     names.push((await context.store.device(device))?.name ?? device);
   }
   return names;
-}
-
-function overlap(a: readonly NodeChange[], b: readonly NodeChange[]): boolean {
-  return hasChangeWithin(a, b) || hasChangeWithin(b, a);
-}
-
-function hasChangeWithin(changes: readonly NodeChange[], outer: readonly NodeChange[]): boolean {
-  const roots = new Set(outer.map(({ path }) => path));
-  return changes.some(({ path }) => isWithin(path, roots));
 }

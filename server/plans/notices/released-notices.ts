@@ -1,6 +1,6 @@
 /**
- * Parses the warnings of plans that releases up to 0.26 stored without their data. The patterns describe stored text:
- * do not change them when a warning is reworded.
+ * Parses the warnings and comments of plans that releases up to 0.26 stored without their data. The patterns describe
+ * stored text: do not change them when a message is reworded.
  */
 import type { NoticeKind } from "../../../contract/documents.ts";
 import { compareNatural } from "../../../model/natural-order.ts";
@@ -23,6 +23,11 @@ export function parseUnreadChanges(notices: readonly string[], name: string): re
     const [, ranges, text] = UNREAD_CHANGE.exec(notice) ?? [];
     return ranges !== undefined && text !== undefined && isInRanges(ranges, name) ? text : [];
   });
+}
+
+/** The id of the plan that took the place of a withdrawn one. */
+export function parseReplacement(comment: string): string | undefined {
+  return /^replaced by plan (\S+)$/u.exec(comment)?.[1];
 }
 
 /** `ranges` is a list such as `core1, edge01..edge40`. */

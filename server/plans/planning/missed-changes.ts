@@ -6,10 +6,10 @@ import { pathWords } from "../../../plan/review/path-words.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import type { DeviceWrites } from "../../../services/desired-state.ts";
-import { devicesCatchingUp } from "../carry/change-status.ts";
 import type { SectionOutline } from "../pending-change.ts";
 import { storedSection } from "../plan-document.ts";
 import { devicesBehind, unfinishedPlans } from "../unfinished-plans.ts";
+import { devicesCatchingUp } from "../lifecycle/plan-questions.ts";
 
 /** One warning for each partial plan. */
 export async function missedChangeNotices(
@@ -33,7 +33,7 @@ export async function missedChangeNotices(
       for (const path of missed) paths.add(path);
     }
     if (names.length === 0) continue;
-    const late = new Set((await devicesCatchingUp(store, view)).values());
+    const late = new Set(await devicesCatchingUp(store, view));
     notices.push(noticeText(view.plan.plan, names, [...paths], names.every((name) => late.has(name)) ? names : []));
   }
   return notices;

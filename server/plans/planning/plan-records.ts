@@ -45,6 +45,7 @@ import { recordLeftOut } from "../../commits/separate/record-left-out.ts";
 import { endSeparate } from "../../commits/separate/ended-commits.ts";
 import { assumedContext } from "../../procedures/preview/assumed-context.ts";
 import { storePreview } from "../../procedures/preview/preview-chain.ts";
+import { withdrawalReasons } from "../lifecycle/replacement.ts";
 
 export function planSteps(server: ServerContext): Pick<GraphActivities, "storePlan" | "recordPlanState"> {
   return {
@@ -176,7 +177,7 @@ export function planSteps(server: ServerContext): Pick<GraphActivities, "storePl
         // Only a rejection is always signed: a refresh withdraws its predecessor by a signal.
         ...(state === PlanState.rejected && statedSource(decision)),
         reason,
-        reasons: causes,
+        reasons: state === PlanState.withdrawn && decision !== undefined ? withdrawalReasons(decision) : causes,
       });
     },
   };

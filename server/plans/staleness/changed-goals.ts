@@ -20,6 +20,7 @@ export type GoalContext = Pick<
   | "desiredGoal"
   | "currentGoals"
   | "profileOf"
+  | "access"
   | "approvalPolicy"
   | "validationPolicy"
 >;

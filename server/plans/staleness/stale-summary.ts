@@ -12,8 +12,9 @@ import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import { type Reason, deviceReason } from "../../../plan/review/reason.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { groupBy } from "../../../model/grouped.ts";
-import { stateReasons, isOpen } from "../plan-views.ts";
+import { stateReasons } from "../plan-views.ts";
 import { type Moment, changedAt, inCreationOrder, isAfter, openedAt } from "../../../graph/plans/plan-view.ts";
+import { isOpen } from "../../../plan/lifecycle/change.ts";
 
 /** Undefined unless the plan is stale, or ended stale for some of its devices. */
 export async function staleSummary(

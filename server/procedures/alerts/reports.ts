@@ -4,9 +4,9 @@ import { CONFIRMATION, UNREVERTED, reportReason } from "../../../graph/audit/pro
 import type { ConditionEntry } from "../../../graph/journal/record.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { sortNaturally } from "../../../model/natural-order.ts";
-import { planAsSubject } from "../../plans/carry/plan-marks.ts";
 import type { ProcedureRun } from "../run/procedure-run.ts";
 import { partnerWarning } from "../run/stop.ts";
+import { planAsSubject } from "../../../graph/plans/plan-facts.ts";
 
 const MAX_NAMES = 20;
 

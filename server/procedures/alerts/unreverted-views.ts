@@ -6,7 +6,6 @@ import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { stepText } from "../../../plan/procedure/steps.ts";
 import { currentPlan } from "../../plans/follow-ups/current-plan.ts";
-import { isOpen } from "../../plans/plan-views.ts";
 import { unlessPruned } from "../../plans/stored-plan.ts";
 import type { RequestContext } from "../../request-context.ts";
 import { procedureCommands } from "../continue-procedure.ts";
@@ -14,6 +13,7 @@ import { progressTime } from "../run/progress.ts";
 import { partnerWarning } from "../run/stop.ts";
 import { stepsOf, termsOf } from "../stored-procedure.ts";
 import { type Halt, devicesOf, haltsOf, unfinishedRuns } from "./unreverted.ts";
+import { isOpen } from "../../../plan/lifecycle/change.ts";
 
 export async function unrevertedViews(context: RequestContext): Promise<readonly UnrevertedView[]> {
   const views: UnrevertedView[] = [];

@@ -3,7 +3,6 @@ import type { HaltReason } from "../../../contract/halt-reasons.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import { isOpen } from "../../plans/plan-views.ts";
 import { unlessPruned } from "../../plans/stored-plan.ts";
 import type { RequestContext } from "../../request-context.ts";
 import { type ProcedureRun, readRun } from "../run/procedure-run.ts";
@@ -12,6 +11,7 @@ import { awaitingRevert } from "../run/temporary-steps.ts";
 import { haltReason, unfinishedProcedures } from "./halts.ts";
 import { isUndoneOutOfBand, notRevertedByPlan } from "./kept-changes.ts";
 import { reportOfHalt } from "./reports.ts";
+import { isOpen } from "../../../plan/lifecycle/change.ts";
 
 export interface TemporaryChange {
   /** The plan that made it. */

@@ -9,13 +9,13 @@ import { type StepLink, isUndoDue } from "../../../plan/procedure/steps.ts";
 import { reasonsLine } from "../../../plan/review/reason.ts";
 import { stepParts } from "../../plans/carry/change-parts.ts";
 import { type ChangeParts, changeDifferences } from "../../plans/carry/compare-changes.ts";
-import { type Approval, approvalsOf } from "../../plans/carry/lasting-approvals.ts";
-import { setMark } from "../../plans/carry/plan-marks.ts";
 import { presentApprovals } from "../../plans/decisions/approver-standing.ts";
 import { planWindow } from "../../plans/stored-plan.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { reviewedDigest } from "../stored-procedure.ts";
 import { runOfStep } from "./procedure-run.ts";
+import { recordFact } from "../../../graph/plans/plan-facts.ts";
+import { type Approval, approvalsOf } from "../../plans/lifecycle/read-change.ts";
 
 export async function approveStep(context: ServerContext, plan: string): Promise<ApprovalWindow | undefined> {
   const { store } = context;
@@ -25,7 +25,7 @@ export async function approveStep(context: ServerContext, plan: string): Promise
   const obstacle = view.state === PlanState.waiting ? await carryApprovals(context, view, link) : undefined;
   if ((await store.plan(plan))?.state === PlanState.applying) return planWindow(store, plan);
   const reason = obstacle ?? "it needs further approvals";
-  await setMark(
+  await recordFact(
     store,
     plan,
     "Spoiled",

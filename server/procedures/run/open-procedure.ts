@@ -9,7 +9,6 @@ import { namesText } from "../../../plan/text/value-text.ts";
 import { firstOpenStep, resumedTasks, roundTasks, stepTasks } from "../../../plan/procedure/tasks.ts";
 import { supersededText } from "../../commits/superseded.ts";
 import { currentPlan } from "../../plans/follow-ups/current-plan.ts";
-import { isOpen } from "../../plans/plan-views.ts";
 import { RefusedError } from "../../refused-error.ts";
 import { lacksApprovals } from "../../transactions/fence.ts";
 import { requestOf, stepsOf, termsOf } from "../stored-procedure.ts";
@@ -18,6 +17,8 @@ import { PROGRESS_FORMAT, type Progress, progressLock, saveProgress, withTasks }
 import { devicesThatLost, namesOf } from "./step-changes.ts";
 import { closedFor, needsWindow, undoDeadline } from "./step-window.ts";
 import { goingBack, isStepFailure, whyNotBack } from "./stop.ts";
+import { isOpen } from "../../../plan/lifecycle/change.ts";
+import { takeUpAgain } from "../../../graph/plans/plan-facts.ts";
 
 export interface ContinueRefusal {
   readonly code: string;
@@ -48,6 +49,7 @@ export function openProcedure(
     }
     const reason = retry && `${retry.back ? "sent back" : "continued"} by ${retry.actor}`;
     const entry = { actor: retry?.actor ?? actor, comment: undefined, reason, revision: undefined };
+    if (retry !== undefined) await takeUpAgain(store, plan);
     await store.recordPlanState({ plan, state: PlanState.applying, ...entry });
   });
 }

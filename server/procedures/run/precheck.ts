@@ -3,7 +3,6 @@ import type { PreviewedStep } from "../../../contract/activities/procedure.ts";
 import { isUndo, stepText } from "../../../plan/procedure/steps.ts";
 import { type Reason, reasonsLine } from "../../../plan/review/reason.ts";
 import { supersededText } from "../../commits/superseded.ts";
-import { setMark } from "../../plans/carry/plan-marks.ts";
 import { lapsedApprovals } from "../../plans/decisions/approver-standing.ts";
 import { knownBlockers } from "../../plans/known-blockers.ts";
 import { planContents } from "../../plans/stored-plan.ts";
@@ -11,6 +10,7 @@ import type { ServerContext } from "../../server-context.ts";
 import { readPreview } from "../preview/preview-chain.ts";
 import { stepDifferences } from "./approve-step.ts";
 import { type ProcedureRun, hasChangedNetwork, presentSteps } from "./procedure-run.ts";
+import { recordFact } from "../../../graph/plans/plan-facts.ts";
 
 /** The first problem. `previews` are those that were just made. */
 export async function precheckProblem(
@@ -50,6 +50,6 @@ async function reportLapse(context: ServerContext, run: ProcedureRun): Promise<R
   const [reason] = lapsed;
   if (reason === undefined) return undefined;
   const message = `the procedure needs a new approval: ${reasonsLine(lapsed)}`;
-  await setMark(context.store, run.view.plan.plan, "Spoiled", message);
+  await recordFact(context.store, run.view.plan.plan, "Spoiled", message);
   return { ...reason, message };
 }

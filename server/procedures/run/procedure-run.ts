@@ -6,10 +6,10 @@ import type { ProcedureTerms, Step } from "../../../plan/documents/procedure-ter
 import { drainAt } from "../../../plan/procedure/drained-checks.ts";
 import { type StepLink, stepText } from "../../../plan/procedure/steps.ts";
 import { type Effect, type Effects, type Task, stepsInEffect } from "../../../plan/procedure/tasks.ts";
-import { markOf } from "../../plans/carry/plan-marks.ts";
 import { isRevertPlan } from "../../plans/stored-plan.ts";
 import { stepsOf, termsOf } from "../stored-procedure.ts";
 import { type Progress, type RoundReads, readProgress, stepPlanId } from "./progress.ts";
+import { factOf } from "../../../graph/plans/plan-facts.ts";
 
 export interface ProcedureRun {
   readonly view: PlanView;
@@ -31,7 +31,7 @@ export async function readRun(store: GraphStore, view: PlanView): Promise<Proced
   const ids = Array.from({ length: progress.plans }, (_, at) => stepPlanId(view.plan.plan, at + 1));
   const plans = ids.flatMap((id) => index.get(id) ?? []);
   const present = progress.attempt?.plan;
-  const isSpoiled = present !== undefined && (await markOf(store, present, "Spoiled")) !== undefined;
+  const isSpoiled = present !== undefined && (await factOf(store, present, "Spoiled")) !== undefined;
   return {
     view,
     terms: await termsOf(store, view.plan),

@@ -7,7 +7,7 @@ import { type Mutex, createMutex } from "../../../graph/mutex.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { Task } from "../../../plan/procedure/tasks.ts";
 import type { Reason } from "../../../plan/review/reason.ts";
-import { planAsSubject } from "../../plans/carry/plan-marks.ts";
+import { planAsSubject } from "../../../graph/plans/plan-facts.ts";
 
 export const PROGRESS_FORMAT = "tenure-progress/1";
 const PROGRESS = "Progress";

@@ -5,9 +5,13 @@ import type { Reason } from "../../../plan/review/reason.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import type { CacheContext } from "../../caches.ts";
 import { planFootprint } from "../../plans/plan-footprint.ts";
-import { planContents } from "../../plans/stored-plan.ts";
+import { planContents, planParts, writtenSections } from "../../plans/stored-plan.ts";
 import { unrevertedReasons } from "./left-drained.ts";
 import { namesOf } from "./step-changes.ts";
+import { type HoldContext, changesOn } from "../../plans/holds/planned-changes.ts";
+import type { PendingStart } from "../../plans/pending-change.ts";
+import { overlap } from "../../../plan/approval/node-changes.ts";
+import type { GraphStore } from "../../../graph/store.ts";
 
 /** `plan` wants to write to the devices with these ids. It is absent in a preview. */
 export async function reservedReasons(
@@ -24,7 +28,7 @@ async function runningReasons(
   devices: readonly string[],
 ): Promise<readonly Reason[]> {
   const { store } = context;
-  const running = (await store.plans([PlanState.applying])).filter((view) => view.plan.isProcedure);
+  const running = await runningProcedures(store);
   if (running.length === 0) return [];
   const procedure = (await store.plan(plan ?? ""))?.plan.step?.procedure ?? plan;
   const own = running.find((view) => view.plan.plan === procedure);
@@ -38,12 +42,40 @@ async function runningReasons(
   return reasons;
 }
 
-/** Asked before an approval starts a plan, because a per-device plan commits its revision before any preflight. */
-export async function reservedAtStart(context: CacheContext, { plan }: PlanView): Promise<readonly Reason[]> {
-  if (plan.direction === "accept" || plan.direction === "export") return [];
-  const written = (await planContents(context.store, plan)).sections.filter(({ operations }) => operations > 0);
-  const ids = written.map(({ device }) => device);
-  return reservedReasons(context, plan.plan, ids);
+export async function reservedAtStart(context: HoldContext, start: PendingStart): Promise<readonly Reason[]> {
+  const { view, isDue, only } = start;
+  if (!isDue) return [];
+  const written = (await writtenSections(context.store, view.plan)).map(({ device }) => device);
+  const changed = [...written, ...(await unreadAndContested(context, view))];
+  const retried = new Set(only ?? changed);
+  return reservedReasons(
+    context,
+    view.plan.plan,
+    changed.filter((id) => retried.has(id)),
+  );
+}
+
+/**
+ * A device that could not be read gets nothing now, but its desired state changes. That is in a procedure's way only
+ * if both change the same nodes: its revert would then be refused.
+ */
+async function unreadAndContested(context: HoldContext, { plan }: PlanView): Promise<readonly string[]> {
+  const running = await runningProcedures(context.store);
+  const parts = running.length === 0 ? undefined : await planParts(context.store, plan);
+  if (parts === undefined) return [];
+  const contested: string[] = [];
+  for (const procedure of running) {
+    const steps = await planContents(context.store, procedure.plan);
+    for (const { device } of parts.unreachable) {
+      const own = await changesOn(context, parts, device);
+      if (overlap(own, await changesOn(context, steps, device))) contested.push(device);
+    }
+  }
+  return contested;
+}
+
+async function runningProcedures(store: GraphStore): Promise<readonly PlanView[]> {
+  return (await store.plans([PlanState.applying])).filter((view) => view.plan.isProcedure);
 }
 
 function reservedBy({ plan: { plan } }: PlanView, names: readonly string[]): Reason {

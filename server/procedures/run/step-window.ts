@@ -6,7 +6,7 @@ import type { ProcedureTerms } from "../../../plan/documents/procedure-terms.ts"
 import { isUndo } from "../../../plan/procedure/steps.ts";
 import type { Task } from "../../../plan/procedure/tasks.ts";
 import type { Reason } from "../../../plan/review/reason.ts";
-import { startVerdict } from "../../calendars/calendar-guard.ts";
+import { closedCalendar } from "../../calendars/calendar-guard.ts";
 import { allowedSpan, earliest, planSchedule } from "../../calendars/schedule.ts";
 import { planWindow } from "../../plans/stored-plan.ts";
 import { type ProcedureRun, stepOfTask } from "./procedure-run.ts";
@@ -42,6 +42,5 @@ export async function closedWindow(store: GraphStore, { plan }: PlanView): Promi
   const window = await planWindow(store, plan.plan);
   if (hasExpired(window, Date.now()))
     return { code: "expired", message: `the approval expired at ${utcText(window.until ?? 0)}` };
-  const verdict = await startVerdict(store, plan);
-  return verdict.kind === "open" ? undefined : verdict.reason;
+  return closedCalendar(store, plan, window);
 }

@@ -343,6 +343,7 @@ test("no activity that writes is left out", () => {
     "readPage",
     "attemptDevices",
     "planOpening",
+    "waitingPlan",
     "roundPreviews",
     "refuseUndrained",
   ];

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { precheckProblem } from "../../../../server/procedures/run/precheck.ts";
 
-const context = { store: { superseded: { table: [{ plan: "p-1", reason: "a commit deleted it", after: "10:00" }] } } };
+const superseded = { table: [{ plan: "p-1", reason: "a commit deleted it", after: "10:00" }] };
+const context = { store: { superseded, approvals: () => Promise.resolve([]) } };
 const runWith = (plans) => ({
   view: { plan: { plan: "p-1" }, state: "applying", latest: { time: "10:01" } },
   terms: { rounds: [{ steps: [{ kind: "change" }] }, { steps: [{ kind: "change" }] }] },

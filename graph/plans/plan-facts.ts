@@ -1,0 +1,51 @@
+/** Durable facts about a plan that its state does not hold. The stored format has no conditions of plans. */
+import type { ConditionEntry } from "../journal/record.ts";
+import type { GraphStore } from "../store.ts";
+
+/**
+ * `Spoiled`: it needs a new approval. `Overdue`: its approval expired before each device had it.
+ * `Missed`: the window of its pull request ended before it was approved. The audit log copies these three.
+ * `Stopped`: Tenure does not plan it again. `Cancelled`: a person has given it up. `Interrupted`: its workflow was lost.
+ * `OutlastsPause`: its lasting approval outlasts a pause. Earlier releases told the operator that such a device gets nothing.
+ */
+export type PlanFact = "Spoiled" | "Overdue" | "Missed" | "Stopped" | "Cancelled" | "Interrupted" | "OutlastsPause";
+
+type FactStore = Pick<GraphStore, "condition" | "recordCondition">;
+
+/** No service can have this name. */
+export function planAsSubject(plan: string): ConditionEntry["subject"] {
+  return { kind: "service", name: `plan/${plan}` };
+}
+
+/** The key of the facts about one device of a plan. */
+export function deviceOfPlan(plan: string, device: string): string {
+  return `${plan}/${device}`;
+}
+
+/** The message of the fact, if the plan has it. */
+export async function factOf(store: FactStore, plan: string, type: PlanFact): Promise<string | undefined> {
+  const condition = await store.condition(planAsSubject(plan), type);
+  return condition?.status === "true" ? condition.message : undefined;
+}
+
+/** The first message stays, so that each is reported once. */
+export async function recordFact(store: FactStore, plan: string, type: PlanFact, message: string): Promise<void> {
+  if ((await factOf(store, plan, type)) !== undefined) return;
+  await write(store, plan, { type, status: "true", message: message.slice(0, 1000).replace(/\p{Cs}/gu, "\uFFFD") });
+}
+
+/** A person has started the plan again, so it is neither dismissed nor interrupted. */
+export async function takeUpAgain(store: FactStore, plan: string): Promise<void> {
+  for (const type of ["Cancelled", "Interrupted"] as const)
+    if ((await factOf(store, plan, type)) !== undefined)
+      await write(store, plan, { type, status: "false", message: "" });
+}
+
+async function write(
+  store: FactStore,
+  plan: string,
+  fact: Pick<ConditionEntry, "type" | "status" | "message">,
+): Promise<void> {
+  const unsaid = { path: undefined, revision: undefined, observation: undefined };
+  await store.recordCondition({ subject: planAsSubject(plan), ...fact, reason: fact.type, ...unsaid });
+}

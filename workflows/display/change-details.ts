@@ -1,0 +1,52 @@
+/** The current details of a change's workflow, for someone who has only Temporal's UI. */
+import { workflowInfo } from "@temporalio/workflow";
+import type { ChangeStep, ShownChange, ShownChangePlan } from "../../contract/activities/change.ts";
+import { scopeOf, scoped } from "../../contract/temporal/temporal-scope.ts";
+import { workflowPath } from "../../contract/temporal/ui-links.ts";
+import { workflowId } from "../../contract/workflows.ts";
+import { utcText } from "../../plan/approval/approval-window.ts";
+import { plain } from "./ui-text.ts";
+
+export interface AttemptFacts {
+  /** By the key of an attempt, which for a late device is its id. */
+  readonly errors: ReadonlyMap<string, string>;
+  /** Epoch milliseconds. */
+  readonly nextAttempt: number | undefined;
+}
+
+export function changeDetails(change: string, { status, reason, shown }: ChangeStep, attempts: AttemptFacts): string {
+  const { title, author, approvers, plans } = shown;
+  const paragraphs = [
+    `**Change ${change}: ${plain(title)}**`,
+    `Status: **${status.replace("-", " ")}**${reason === undefined ? "" : `, ${plain(reason)}`}`,
+    `Requested by ${plain(author)}, approved by ${plain(approvers.join(", "))}`,
+    plans.map((plan) => planLine(plan, attempts)).join("\n"),
+    deviceLines(shown, attempts).join("\n"),
+    attempts.nextAttempt === undefined ? "" : `Next attempt at ${utcText(attempts.nextAttempt)}`,
+    `For details and next steps, run: \`tenure plan show ${plans.at(-1)?.plan ?? change}\``,
+  ];
+  return paragraphs.filter(Boolean).join("\n\n");
+}
+
+function link(text: string, id: string): string {
+  const { namespace, taskQueue } = workflowInfo();
+  return `[${text}](${workflowPath(namespace, scoped(scopeOf(taskQueue), id))})`;
+}
+
+function planLine({ plan, state, device }: ShownChangePlan, { errors }: AttemptFacts): string {
+  const extent = device === undefined ? "" : ` for ${plain(device)}`;
+  return `- Plan ${link(plan, workflowId.planAndApply(plan))}${extent}: ${state}${errorText(errors.get(plan))}`;
+}
+
+function deviceLines({ devices, deviceCount }: ShownChange, { errors }: AttemptFacts): readonly string[] {
+  const lines = devices.map(
+    ({ id, name, message }) => `- ${plain(name)}: ${plain(message)}${errorText(errors.get(id))}`,
+  );
+  const more = deviceCount - devices.length;
+  if (lines.length === 0) return [];
+  return ["Waiting devices:", ...lines, ...(more === 0 ? [] : [`- and ${String(more)} more`])];
+}
+
+function errorText(error: string | undefined): string {
+  return error === undefined ? "" : `. Last error: ${plain(error)}`;
+}
