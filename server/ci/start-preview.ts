@@ -9,8 +9,8 @@ import { previewJob } from "./previews/preview-job.ts";
 import { publish } from "./publish.ts";
 import { commitLink, newJob, submitJob } from "./submit-job.ts";
 import type { Checkout } from "../../contract/api/ci/commits.ts";
-import { type NamedCommit, shallowClone } from "../commits/put-commit.ts";
-import type { Repository } from "../commits/repositories.ts";
+import { shallowClone } from "../commits/put-commit.ts";
+import type { Repository, NamedCommit } from "../commits/repositories.ts";
 import type { PullRequest } from "../forges/forge.ts";
 
 export async function startPreview(context: CiContext, request: CiPlanRequest, actor: string): Promise<CiJob> {

@@ -3,7 +3,6 @@ import { posix } from "node:path";
 import type { CiApplyRequest, CiContent, CiProcedure } from "../../contract/api/ci/requests.ts";
 import type { CommitLink } from "../../contract/commit.ts";
 import type { ChangeRequest } from "../changes/start-change.ts";
-import type { NamedCommit } from "../commits/put-commit.ts";
 import type { PullRequest } from "../forges/forge.ts";
 import { userOf } from "../forges/settings.ts";
 import { newRunId } from "../new-id.ts";
@@ -19,6 +18,7 @@ import { chooseProcedure } from "./procedures/choose-procedure.ts";
 import { droppedNotes, endDroppedProcedures } from "./procedures/dropped-procedures.ts";
 import { skippedProcedures, skippedWarnings } from "./procedures/skipped-procedures.ts";
 import { startJobProcedure } from "./procedures/submit-procedure.ts";
+import type { NamedCommit } from "../commits/repositories.ts";
 
 export function newJob(
   { settings, store }: CiContext,

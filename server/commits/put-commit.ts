@@ -1,5 +1,4 @@
 /** Turns the commit that a request names into the form that is stored with its put. */
-import type { Checkout } from "../../contract/api/ci/commits.ts";
 import { type CommitHistory, type DocumentNames, type PutCommit, shortCommit } from "../../contract/commit.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
 import type { GraphStore } from "../../graph/store.ts";
@@ -8,14 +7,9 @@ import { isAtOrBelow } from "../../model/path.ts";
 import { type RequestError, conflict } from "../request-error.ts";
 import { appliedTo } from "./origins.ts";
 import { fileCommits } from "./file-commits.ts";
+import type { NamedCommit } from "./repositories.ts";
 
 type CommitDiagnosticCode = "commit-missing";
-
-export interface NamedCommit
-  extends Pick<Checkout, "ancestors" | "shallow">,
-    Pick<PutCommit, "link" | "authors" | "unmerged"> {
-  readonly allowDiverged?: boolean | undefined;
-}
 
 export interface PutContent extends DocumentNames {
   readonly directories: readonly string[];

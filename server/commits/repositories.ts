@@ -3,11 +3,17 @@ import type { Checkout } from "../../contract/api/ci/commits.ts";
 import type { Forge } from "../forges/forge.ts";
 import { openForge } from "../forges/open-forge.ts";
 import { type RepositorySettings, userOf } from "../forges/settings.ts";
-import type { NamedCommit } from "./put-commit.ts";
+import type { PutCommit } from "../../contract/commit.ts";
 
 export interface Repository {
   readonly settings: RepositorySettings;
   readonly forge: Forge;
+}
+
+export interface NamedCommit
+  extends Pick<Checkout, "ancestors" | "shallow">,
+    Pick<PutCommit, "link" | "authors" | "unmerged"> {
+  readonly allowDiverged?: boolean | undefined;
 }
 
 export function openRepositories(all: readonly RepositorySettings[], signal: AbortSignal): readonly Repository[] {

@@ -5,7 +5,7 @@ import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { compareNames } from "../../plan/review/device-ranges.ts";
 import { deviceViews } from "../devices/device-views.ts";
-import { readInstant, timeDoubt } from "../history/revision-query.ts";
+import { timeDoubt } from "../history/revision-query.ts";
 import { type Fleet, fleetAt } from "../queries/fleet-at.ts";
 import { deviceReads, runningFleet } from "../queries/running-fleet.ts";
 import type { ServerContext } from "../server-context.ts";
@@ -16,6 +16,7 @@ import { resultViews } from "./result-views.ts";
 import { type StoredRule, namedRule, storedRules } from "./stored-rules.ts";
 import { waiverTerms, waiverViewer } from "./waiver-views.ts";
 import { inGroups } from "../in-groups.ts";
+import { readInstant } from "../read-instant.ts";
 
 interface ComplianceQuery extends RevisionQuery {
   readonly selector?: string | undefined;

@@ -5,12 +5,13 @@ import type { ResolveReply, SaveReply } from "../../contract/api/devices/views.t
 import type { SaveResult } from "../../contract/transaction-record.ts";
 import { workflowId } from "../../contract/workflows.ts";
 import { RESOLVE_SIGNAL } from "../../contract/workflows/transaction.ts";
-import { quarantineOf, releaseDevice } from "../transactions/quarantine.ts";
+import { releaseDevice } from "../transactions/quarantine.ts";
 import type { OpenDevice } from "../../graph/transactions/transaction-journal.ts";
 import { conflict } from "../request-error.ts";
 import type { RequestContext } from "../request-context.ts";
 import { findDevice } from "./find-device.ts";
 import { askUntil } from "../long-poll.ts";
+import { quarantineOf } from "./quarantined.ts";
 
 const WAIT_SECONDS = 60;
 

@@ -10,12 +10,12 @@ import type { StatusWrite } from "../../services/desired-state.ts";
 import { writesBetween } from "../../services/ownership/writes-between.ts";
 import { IN_SYNC } from "../devices/device-views.ts";
 import { recordSeen, seenRevision } from "../devices/record-condition.ts";
-import { emptyBody } from "../history/revisions.ts";
 import { unlessPruned } from "../plans/stored-plan.ts";
 import { dialectRevisions } from "./dialect-revisions.ts";
 import { type CliDevice, type DialectContext, cliDevice, presentModuleSet } from "./present-modules.ts";
 import { UntranslatableError, moveBetween, translateDesired, translateObservation } from "./translate.ts";
 import { addGuessedOrders } from "../devices/behaviour/stored-behaviour.ts";
+import { emptyBody } from "../plans/empty-body.ts";
 
 const ACTOR = "tenure";
 

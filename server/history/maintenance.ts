@@ -9,7 +9,7 @@ import { LocalRuns } from "../local-runs.ts";
 import type { RequestContext } from "../request-context.ts";
 import { badRequest, conflict } from "../request-error.ts";
 import { pruneUnneeded } from "./prune-history.ts";
-import { readInstant } from "./revision-query.ts";
+import { readInstant } from "../read-instant.ts";
 
 type Report = PruneView | BackupView;
 

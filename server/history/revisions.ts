@@ -24,6 +24,7 @@ import { recordSingleFiles } from "../origins/single-files.ts";
 import { leftOutBy } from "../commits/separate/footprint.ts";
 import { recordSeparate } from "../commits/separate/separate-commits.ts";
 import { endSeparate } from "../commits/separate/ended-commits.ts";
+import { emptyBody } from "../plans/empty-body.ts";
 
 export function revisionSteps(context: ServerContext): Pick<GraphActivities, "commitRevision"> {
   return {
@@ -107,16 +108,6 @@ async function fittingPart(
   const schema = await context.schemaOf(writes?.moduleSet ?? desired.moduleSet);
   return { ...adopted, items: adoptableItems(schema, paths, adopted.items) };
 }
-
-export const emptyBody: RevisionBody = {
-  format: "tenure-revision/1",
-  devices: [],
-  services: [],
-  definitions: [],
-  statuses: [],
-  evidence: [],
-  basis: { devices: [], services: [], definitions: [] },
-};
 
 /** Adopted nodes have no owner. The body's own writes take precedence. */
 function withAdopted(body: RevisionBody, adopted: readonly AdoptedDocument[], setBy: Setter): RevisionBody {

@@ -2,7 +2,7 @@ import type { AuditQuery } from "../../contract/api/identity/requests.ts";
 import type { AuditEntry } from "../../contract/api/identity/views.ts";
 import type { AuditLog } from "../../graph/audit/audit-log.ts";
 import { parseDuration } from "../../model/duration.ts";
-import { readInstant } from "../history/revision-query.ts";
+import { readInstant } from "../read-instant.ts";
 
 /** Newest first. */
 export async function queryAudit(audit: AuditLog, query: AuditQuery): Promise<readonly AuditEntry[]> {

@@ -17,7 +17,6 @@ import { poolStaleness, withPoolBasis } from "../pools/pool-guard.ts";
 import { refusedBecause } from "../refused-error.ts";
 import type { ServerContext } from "../server-context.ts";
 import { pausedReasons, pausedRenames } from "../transactions/paused-writes.ts";
-import { quarantineReasons } from "../transactions/quarantine.ts";
 import { raisedRequirement, requirementInputs } from "./consent/raised-requirement.ts";
 import { refuseUnknownTeams } from "./consent/unknown-team.ts";
 import type { GoalContext } from "./staleness/changed-goals.ts";
@@ -57,6 +56,7 @@ import { refuseUnsafeStep } from "../procedures/run/step-guard.ts";
 import { sectionsInUse } from "../dialects/present-section.ts";
 import { writtenSections } from "./stored-plan.ts";
 import { lapsedApprovals } from "./decisions/approver-standing.ts";
+import { quarantineReasons } from "../devices/quarantined.ts";
 
 type Reasons = Promise<readonly Reason[]>;
 

@@ -7,9 +7,15 @@ import type { DesiredState, DeviceId, DeviceWrites, RevisionBody } from "../../s
 import { type ChangedNode, changedNodes } from "../../services/ownership/changed-nodes.ts";
 import { instancesEqual } from "../../services/ownership/instance-differences.ts";
 import { statusesEqual } from "../../services/status.ts";
-import type { CompileContext } from "../changes/compile-context.ts";
+import type { DeviceRecord } from "../../graph/journal/device-record.ts";
+import type { Schema } from "../../model/schema.ts";
+import type { DeviceProfile } from "../../plan/device/device-profile.ts";
+import type { CacheContext } from "../caches.ts";
 
-export type ScopeContext = Pick<CompileContext, "store" | "caches" | "schemaOf" | "profileOf">;
+export interface ScopeContext extends CacheContext {
+  readonly schemaOf: (moduleSet: string) => Promise<Schema>;
+  readonly profileOf?: (device: DeviceRecord) => DeviceProfile;
+}
 
 export interface PlanParts {
   readonly sections: readonly { readonly device: DeviceId; readonly section: string }[];

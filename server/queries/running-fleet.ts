@@ -18,8 +18,8 @@ import { badRequest } from "../request-error.ts";
 import { deactivatedTree, versionTree } from "../running/version-tree.ts";
 import { lastReadOf, latestVersion } from "../running/versions.ts";
 import type { ServerContext } from "../server-context.ts";
-import { quarantineOf } from "../transactions/quarantine.ts";
 import { type Fleet, type FleetDevice, type RunningData, fleetAt } from "./fleet-at.ts";
+import { quarantineOf } from "../devices/quarantined.ts";
 
 const NEVER_READ: Gap = { reason: "not-read", message: "never read, so its running configuration is unknown" };
 

@@ -6,11 +6,11 @@ import { type StoredVersion, type VersionIndex, lastVersion } from "../../graph/
 import { versionAt } from "../../graph/running/version-at.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { findDevice } from "../devices/find-device.ts";
-import { readInstant } from "../history/revision-query.ts";
 import { RequestError, badRequest, conflict, notFound } from "../request-error.ts";
 import { versionView } from "../../graph/running/version-view.ts";
 import type { DiscoveryDocument } from "../../contract/module-documents.ts";
 import { readFormat } from "../../graph/documents/typed-documents.ts";
+import { readInstant } from "../read-instant.ts";
 
 export { versionView };
 

@@ -3,8 +3,8 @@ import type { GraphStore } from "../../graph/store.ts";
 import type { DeviceWrites, RevisionBody, StatusWrite } from "../../services/desired-state.ts";
 import { writesBetween } from "../../services/ownership/writes-between.ts";
 import { statusesEqual } from "../../services/status.ts";
-import { emptyBody } from "../history/revisions.ts";
 import type { Rekeyer } from "./rekeyer.ts";
+import { emptyBody } from "../plans/empty-body.ts";
 
 export async function rekeyBody(store: GraphStore, rekeyer: Rekeyer): Promise<RevisionBody> {
   const devices: DeviceWrites[] = [];

@@ -2,32 +2,10 @@
 import type { GraphStore } from "../../graph/store.ts";
 import { outcomeOf, quarantineMessage } from "./device-progress.ts";
 import { type OpenDevice, isUnresolved } from "../../graph/transactions/transaction-journal.ts";
-import { type Reason, deviceReason, withCommand } from "../../plan/review/reason.ts";
 import { clearCondition, setCondition } from "./device-conditions.ts";
 import { recordSaveState } from "./save-state.ts";
 import { switchCredentials } from "./switch-credentials.ts";
-
-const QUARANTINED = "Quarantined";
-
-/** Why nothing may be written to the device. The condition also covers a restored backup, which has no open transactions. */
-export async function quarantineOf(store: GraphStore, id: string): Promise<string | undefined> {
-  const open = store.transactions.unresolved(id);
-  if (open !== undefined) return quarantineMessage(open.record, open.progress);
-  const condition = await store.condition({ kind: "device", id }, QUARANTINED);
-  return condition?.status === "true" ? condition.message : undefined;
-}
-
-/** The first few, each with its remedy. */
-export async function quarantineReasons(store: GraphStore, devices: readonly string[]): Promise<readonly Reason[]> {
-  const reasons: Reason[] = [];
-  for (const id of devices) {
-    const message = reasons.length < 3 ? await quarantineOf(store, id) : undefined;
-    if (message === undefined) continue;
-    const name = (await store.device(id))?.name ?? id;
-    reasons.push(withCommand(deviceReason("quarantined", name, message), `tenure device resolve ${name}`));
-  }
-  return reasons;
-}
+import { QUARANTINED } from "../devices/quarantined.ts";
 
 export async function recordQuarantine(store: GraphStore, { record: header, progress }: OpenDevice): Promise<void> {
   const { device, state } = progress;

@@ -2,7 +2,6 @@
 import type { TransactionControl } from "../../contract/activities/transaction.ts";
 import { isRecoverable } from "./device-progress.ts";
 import { GRAPH_PATIENCE_MS } from "./fence.ts";
-import { quarantineOf } from "./quarantine.ts";
 import { hasFailedSave, recordSaveEnd, recordSaveStart } from "./save-state.ts";
 import { INTERRUPTED, transactionResult } from "./transaction-result.ts";
 import { RefusedError } from "../refused-error.ts";
@@ -12,6 +11,7 @@ import type { ServerContext } from "../server-context.ts";
 import { adoptTransaction, beginTransaction, refreshReferences } from "./open-transaction.ts";
 import { POLL_MS, type StepRuntime } from "../step-runtime.ts";
 import { stateSteps } from "../state/state-steps.ts";
+import { quarantineOf } from "../devices/quarantined.ts";
 
 export function transactionSteps(
   context: ServerContext,

@@ -7,7 +7,6 @@ import type { Submission } from "../../../contract/workflows.ts";
 import { sharedDocument } from "../../../graph/documents/shared-documents.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { proposalSteps } from "../../changes/proposals.ts";
-import type { NamedCommit } from "../../commits/put-commit.ts";
 import { RefusedError } from "../../refused-error.ts";
 import { RequestError } from "../../request-error.ts";
 import { readFiles } from "../../services/read-files.ts";
@@ -16,6 +15,7 @@ import { heldIn } from "../branch-history.ts";
 import type { CiContext } from "../ci-context.ts";
 import type { CiJob } from "../ci-log.ts";
 import { procedureRefusal } from "./procedure-jobs.ts";
+import type { NamedCommit } from "../../commits/repositories.ts";
 
 export interface DirectoryPut {
   readonly request: PutRequest;

@@ -1,7 +1,7 @@
 /** The times of a stated window. */
 import { exactInstants } from "../../../services/documents/calendars/local-time.ts";
-import { readInstant } from "../../history/revision-query.ts";
 import { RequestError } from "../../request-error.ts";
+import { readInstant } from "../../read-instant.ts";
 
 /** Epoch milliseconds, or the problem as a string. */
 export function windowTime(text: string, zone: string | undefined): number | string {

@@ -9,11 +9,12 @@ import { RefusedError } from "../../refused-error.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { checkBase } from "../../transactions/check-base.ts";
 import { approvalRefusal } from "../../transactions/fence.ts";
-import { quarantineOf, releaseDevice } from "../../transactions/quarantine.ts";
+import { releaseDevice } from "../../transactions/quarantine.ts";
 import { findDevices } from "../find-device.ts";
 import { lifecycleStaleness } from "./decommission-proposal.ts";
 import { fewReasons, reasonMessages, reasonsLine } from "../../../plan/review/reason.ts";
 import { presentBody } from "../../dialects/present-body.ts";
+import { quarantineOf } from "../quarantined.ts";
 
 export async function submitDecommission(
   context: ChangeContext,

@@ -9,7 +9,6 @@ import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { DURATION_FORM, MAX_DURATION_MS, parseDuration } from "../../../model/duration.ts";
 import { LATEST_TIME, OLDEST_START_DAYS, isOldStart, utcText } from "../../../plan/approval/approval-window.ts";
-import { readInstant } from "../../history/revision-query.ts";
 import type { RequestContext } from "../../request-context.ts";
 import { RequestError, badRequest, conflict } from "../../request-error.ts";
 import { findPlan } from "../find-plan.ts";
@@ -29,6 +28,7 @@ import { namesText } from "../../../plan/text/value-text.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import { readHeader } from "../plan-document.ts";
+import { readInstant } from "../../read-instant.ts";
 
 type Decision =
   | { readonly name: "approve"; readonly args: ApproveArgs }

@@ -6,13 +6,13 @@ import type { GraphStore } from "../../../graph/store.ts";
 import { appliedDevices, committedRevision, isOnlyOnDevices, planContents, planWindow } from "../stored-plan.ts";
 import { supersededText } from "../../commits/superseded.ts";
 import { lacksApprovals } from "../../transactions/fence.ts";
-import { quarantineOf } from "../../transactions/quarantine.ts";
 import { storedRollout } from "../../transactions/rollout/stored-rollout.ts";
 import type { Rollout } from "../../../plan/rollout/rollout.ts";
 import { type Refusal, refusal } from "../decisions/refusal.ts";
 import { mayStart } from "../start-gate.ts";
 import type { GoalContext } from "../staleness/changed-goals.ts";
 import { isWindowLost } from "../../../contract/lost-window.ts";
+import { quarantineOf } from "../../devices/quarantined.ts";
 
 export type RetryScope = { readonly kind: "devices"; readonly devices: readonly string[] } | Refusal;
 

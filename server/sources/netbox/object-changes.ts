@@ -3,7 +3,9 @@ import type { DeviceMetadata, Variable } from "../../../model/device-metadata.ts
 import { type Vars, isList, mapOf, scalarText } from "../../../model/inventory/variables.ts";
 import type { SourceObjectKind } from "../../../plan/documents/source-change.ts";
 import { differs } from "../../devices/inventory/device-changes.ts";
-import { OWN_PREFIX } from "./to-snapshot.ts";
+
+/** The prefix of the variables that are not keys of the config context. */
+export const OWN_PREFIX = "netbox_";
 
 interface FieldChange {
   readonly name: string;

@@ -29,9 +29,8 @@ import {
   carriesAllVlans,
   peerIds,
 } from "./replies.ts";
+import { OWN_PREFIX } from "./object-changes.ts";
 
-/** The prefix of the variables that are not keys of the config context. */
-export const OWN_PREFIX = "netbox_";
 const MAX_DEPTH = 20;
 
 type LeaveOut = (reason: string, path: string) => void;
