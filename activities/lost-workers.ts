@@ -5,7 +5,7 @@
  */
 import { Context, asyncLocalStorage } from "@temporalio/activity";
 import { FailureType } from "../contract/failure.ts";
-import { RefusedError } from "../server/refused-error.ts";
+import { RefusedError } from "../server/base/refused-error.ts";
 import { withHeartbeat } from "./heartbeat.ts";
 
 const MAX_LOST = 3;

@@ -10,7 +10,7 @@ import { FailureType } from "../contract/failure.ts";
 import { chunksOf } from "../contract/list.ts";
 import { requireFits } from "../contract/temporal/payload-converter.ts";
 import { withHeartbeat } from "./heartbeat.ts";
-import { RefusedError } from "../server/refused-error.ts";
+import { RefusedError } from "../server/base/refused-error.ts";
 import { toApplicationFailure } from "./to-application-failure.ts";
 import { failuresIn, unlessFailed, withFailedAttempts } from "./failed-attempts.ts";
 

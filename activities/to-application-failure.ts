@@ -10,10 +10,10 @@ import type { Diagnostic } from "../model/diagnostic.ts";
 import { type ProviderError, type ProviderErrorCode, isProviderError, messageWithAdvice } from "../providers/error.ts";
 import { CredentialsError } from "../runtime/secrets/credentials.ts";
 import { ServerError } from "../runtime/api/server-client.ts";
-import { RefusedError } from "../server/refused-error.ts";
-import { defectText, isDefect } from "../server/defect.ts";
+import { RefusedError } from "../server/base/refused-error.ts";
+import { defectText, isDefect } from "../server/base/defect.ts";
 import { isOutOfSpace } from "../graph/disk/free-space.ts";
-import { DefectError } from "../server/defects/compute.ts";
+import { DefectError } from "../server/intent/defects/compute.ts";
 
 const typeOfCode: Readonly<Record<ProviderErrorCode, FailureType>> = {
   UnsupportedField: FailureType.unsupportedField,

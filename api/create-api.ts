@@ -2,9 +2,9 @@
 import Fastify, { type FastifyInstance } from "fastify";
 import type { ApiErrorBody } from "../contract/api/common.ts";
 import type { EarlierCli } from "../contract/plan-reader.ts";
-import { internalErrorText } from "../server/defects/compute.ts";
-import { errorAnswer } from "../server/request-error.ts";
-import type { RequestContext } from "../server/request-context.ts";
+import { internalErrorText } from "../server/intent/defects/compute.ts";
+import { errorAnswer } from "../server/base/request-error.ts";
+import type { RequestContext } from "../server/inventory/request-context.ts";
 import { type SystemOptions, addSystemRoutes } from "./system/routes.ts";
 import { type ComplianceOptions, addComplianceRoutes } from "./compliance/routes.ts";
 import { addPolicyRoutes } from "./system/policy-routes.ts";
@@ -34,12 +34,12 @@ import { checkReplies } from "./http/check-replies.ts";
 import { requireDeclarations, route } from "./http/route.ts";
 import { variable } from "../runtime/environment.ts";
 import { addIdentity } from "./identity/routes.ts";
-import { type Subject, redactedReply } from "../server/agents/redact-reply.ts";
+import { type Subject, redactedReply } from "../server/integrations/agents/redact-reply.ts";
 import { addCredentialRoutes } from "./credentials/routes.ts";
 import { addChangeRoutes } from "./changes/routes.ts";
 import { gateOnSpace } from "./http/space-gate.ts";
 import { addTimeDoubtHeader } from "./history/time-doubt.ts";
-import { CiService } from "../server/ci/ci-service.ts";
+import { CiService } from "../server/integrations/ci/ci-service.ts";
 import { INPUT_LIMITS } from "../model/input-limits.ts";
 
 export interface ApiOptions extends SourceOptions, SystemOptions, WorkerOptions, ComplianceOptions {

@@ -5,7 +5,7 @@ import type { ApiErrorBody } from "../contract/api/common.ts";
 import { EPOCH_HEADER, NO_EPOCH } from "../contract/api/protocol.ts";
 import { newApiToken, writeApiAccess } from "../runtime/api/api-access.ts";
 import { packageVersion } from "../runtime/package-version.ts";
-import type { Monitor } from "../server/system/monitor.ts";
+import type { Monitor } from "../server/base/background/monitor.ts";
 import { decline } from "./http/leader-gate.ts";
 import type { ListenSettings } from "./http/network-listener.ts";
 import { addVersionHeader } from "./http/version-header.ts";

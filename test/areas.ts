@@ -10,7 +10,7 @@ const tests = (folder: string, names: string): string[] =>
 
 /** The folders of a noun of the API: its contract, routes, logic and commands. */
 const nouns = (names: string): string[] =>
-  names.split(" ").map((name) => `{contract/api,api,server,client/cli}/${name}/**`);
+  names.split(" ").map((name) => `{contract/api,api,server/*,client/cli}/${name}/**`);
 
 /** These need no server, so `npm run test:changed` selects them by their imports. */
 export const QUICK_TESTS = ["test/{unit,golden}/**"];
@@ -39,7 +39,7 @@ export const IN_EVERY_RUN = [
   ...tests("integration/postgres", "open-plan"),
 ];
 
-const CLI_ENGINE = ["{codec,plan,providers}/cli/**", "{services,server}/dialects/**", "services/lines/**"];
+const CLI_ENGINE = ["{codec,plan,providers}/cli/**", "{services,server/inventory}/dialects/**", "services/lines/**"];
 /** What commands print. The guides show it. */
 const OUTPUT = ["client/**", "bin/**", "plan/{review,text}/**", "services/review/**"];
 const MAIN_JOB = tests("stories", "main-job");
@@ -82,7 +82,12 @@ export const AREAS: readonly Area[] = [
   },
   {
     name: "procedures",
-    sources: ["{services,plan,server,workflows}/procedure{,s}/**", "server/ci/procedures/**", "contract/procedure.ts"],
+    sources: [
+      "{services,plan,server/delivery,workflows}/procedure{,s}/**",
+      "server/base/stored/stored-procedure.ts",
+      "server/integrations/ci/procedures/**",
+      "contract/procedure.ts",
+    ],
     tests: [...tests("pipeline", "procedure*"), ...tests("peers", "frr-maintenance")],
     story: tests("pipeline", "procedures"),
   },
@@ -119,7 +124,7 @@ export const AREAS: readonly Area[] = [
   },
   {
     name: "state checks",
-    sources: ["analysis/health/**", "{plan,server}/state/**", "activities/device/health/**"],
+    sources: ["analysis/health/**", "{plan,server/intent}/state/**", "activities/device/health/**"],
     tests: [
       ...tests("pipeline", "health state cli-state-checks"),
       ...tests("peers", "operational-state frr-checked-changes"),
@@ -129,7 +134,7 @@ export const AREAS: readonly Area[] = [
   },
   {
     name: "resources",
-    sources: ["resources/**", "services/{resources,discovery,references}/**", "server/services/discovery.ts"],
+    sources: ["resources/**", "services/{resources,discovery,references}/**", "server/intent/services/discovery.ts"],
     tests: [
       ...tests("peers", "adopted-mtu iosxe-resources needed-objects object-* plan-effects port-modes resource*"),
       ...tests("peers", "restored-entries trusted-warnings"),
@@ -188,7 +193,7 @@ export const AREAS: readonly Area[] = [
     name: "transactions",
     sources: [
       "{activities/control,graph/locks,simulator/faults}/**",
-      "{server,graph}/transactions/**",
+      "{server/*,graph}/transactions/**",
       "workflows/{transaction,rollout,fleet}/**",
       "activities/*.ts",
       "activities/device/{*.ts,write/**}",
@@ -211,7 +216,7 @@ export const AREAS: readonly Area[] = [
   },
   {
     name: "store",
-    sources: ["graph/**", "server/{disk,losses,upkeep}/**"],
+    sources: ["graph/**", "server/*/{disk,losses,upkeep}/**"],
     tests: [
       ...tests("integration/{graph,postgres}", "*"),
       ...tests("crash", "graph-*"),
@@ -223,14 +228,14 @@ export const AREAS: readonly Area[] = [
   },
   {
     name: "standby",
-    sources: ["graph/{backend,follow,losses}/**", "server/losses/**", "worker/standby/**"],
+    sources: ["graph/{backend,follow,losses}/**", "server/delivery/losses/**", "worker/standby/**"],
     tests: tests("faults/failover", "*"),
     story: tests("integration/postgres", "standby"),
   },
   {
     name: "approvals",
     sources: [
-      ...nouns("plans calendars policies"),
+      ...nouns("plans calendars policies stored"),
       "{plan/approval,plan/lifecycle,analysis/calendars,workflows/plan,services/teams}/**",
     ],
     tests: [
@@ -261,7 +266,7 @@ export const AREAS: readonly Area[] = [
   {
     name: "model of the product",
     sources: [
-      "server/{plans,changes,calendars,commits,services,pools,transactions}/**",
+      "server/*/{stored,plans,changes,calendars,commits,services,pools,transactions}/**",
       "plan/lifecycle/**",
       "services/{put,ownership,overrides,pools}/**",
       "workflows/plan/**",
@@ -272,7 +277,7 @@ export const AREAS: readonly Area[] = [
   {
     name: "model of weeks",
     sources: [
-      "server/{plans,calendars,procedures}/**",
+      "server/*/{stored,plans,calendars,procedures}/**",
       "{plan/approval,plan/lifecycle,analysis/calendars}/**",
       "{plan,workflows}/procedure/**",
       "workflows/plan/**",
@@ -330,7 +335,7 @@ export const AREAS: readonly Area[] = [
     name: "api and users",
     sources: [
       "{api,contract/api,runtime/api,client/mcp}/**",
-      ...nouns("identity agents webhooks"),
+      ...nouns("identity scopes agents webhooks"),
       "graph/{access,audit}/**",
     ],
     tests: [
@@ -355,7 +360,7 @@ export const AREAS: readonly Area[] = [
   },
   {
     name: "workflows",
-    sources: ["workflows/**", "contract/{workflows,temporal}/**", "activities/control/**", "server/defects/**"],
+    sources: ["workflows/**", "contract/{workflows,temporal}/**", "activities/control/**", "server/intent/defects/**"],
     tests: [...tests("integration/workflows", "*"), ...tests("replay", "*"), ...tests("pipeline", "defects engine")],
     story: tests("replay", "*"),
   },

@@ -3,7 +3,7 @@ import { moveDirectory } from "../graph/backend/move-directory.ts";
 import { StoreError } from "../graph/store-error.ts";
 import { dataPaths, defaultDataFolder } from "../runtime/paths.ts";
 import { keyIdOf, readKeyRing } from "../runtime/secrets/secret-keys.ts";
-import { requiredIds, setRequiredKeys } from "../server/secrets/required-keys.ts";
+import { requiredIds, setRequiredKeys } from "../server/inventory/secrets/required-keys.ts";
 import { runReported } from "./maintenance.ts";
 import { readConfig } from "./settings/config.ts";
 import { postgresSettings } from "./settings/postgres-settings.ts";

@@ -3,12 +3,12 @@ import { restoreBackup } from "../graph/backup/restore-backup.ts";
 import { realFiles } from "../graph/disk/files.ts";
 import { localActor } from "../runtime/api/local-actor.ts";
 import { defaultDataFolder } from "../runtime/paths.ts";
-import { REDO_ADVICE } from "../server/losses/loss-alert.ts";
+import { REDO_ADVICE } from "../server/delivery/losses/loss-alert.ts";
 import { programArguments, runReported, withStore } from "./maintenance.ts";
 import { readPostgresSettings } from "./settings/postgres-settings.ts";
 import { writeIdentity } from "./temporal/directory-identity.ts";
 import { OPEN_PLAN_STATES } from "../contract/plan-state.ts";
-import { pendingChangeLines } from "../server/losses/pending-changes.ts";
+import { pendingChangeLines } from "../server/delivery/losses/pending-changes.ts";
 
 const [from] = programArguments();
 if (from === undefined) throw new Error("usage: restore-backup DIR");

@@ -1,6 +1,6 @@
 /** `tenure secrets rotate`. */
-import { rotateKey } from "../server/secrets/rotate-key.ts";
-import { rotationText } from "../server/secrets/rotation-text.ts";
+import { rotateKey } from "../server/inventory/secrets/rotate-key.ts";
+import { rotationText } from "../server/inventory/secrets/rotation-text.ts";
 import { runMaintenance } from "./maintenance.ts";
 
 const actor = process.argv[2];

@@ -2,7 +2,7 @@
  * Activities as workflows see them, with the time-outs and retry rules that belong to each family.
  * - Control activities are idempotent by business id and are retried without limit: the graph owner may be away for a
  *   while, and nothing may be forgotten because of that. Those that compile, plan or import end themselves after three
- *   lost workers (`activities/lost-workers.ts`), and at once after a defect (`server/defects/compute.ts`).
+ *   lost workers (`activities/lost-workers.ts`), and at once after a defect (`server/intent/defects/compute.ts`).
  * - Reads of devices are retried a few times with back-off; terminal errors (see `contract/failure.ts`) stop at once.
  * - Writes to devices have one attempt. A lost attempt is settled by reading back, never by a blind retry.
  */

@@ -3,7 +3,7 @@ import type { DataTree } from "../../model/tree.ts";
 import { lostSecondaries, removedAddresses } from "../../plan/cli/access/secondary-addresses.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { type DeviceConnection, canTraceSession } from "../../providers/capability.ts";
-import { RefusedError } from "../../server/refused-error.ts";
+import { RefusedError } from "../../server/base/refused-error.ts";
 
 export async function refuseAddressLoss(
   connection: DeviceConnection,

@@ -2,7 +2,7 @@
 import type { BusyLimit, StepResult } from "../../contract/activities/transaction.ts";
 import { busyRetryMs } from "../../plan/device/profile/write-rules.ts";
 import { type DeviceReport, ProviderErrorCode, isProviderError } from "../../providers/error.ts";
-import { isDefect } from "../../server/defect.ts";
+import { isDefect } from "../../server/base/defect.ts";
 import type { AttemptRequest, DeviceAttempt, WriteServices } from "./write/device-attempt.ts";
 import { runStep } from "./write/run-step.ts";
 import { isServerOutage } from "./write/step-error.ts";

@@ -8,7 +8,7 @@ import { linesText } from "../../plan/cli/order/gaps.ts";
 import { nestedText } from "../../plan/cli/placed-lines.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { type DeviceConnection, canReadOutput } from "../../providers/capability.ts";
-import { RefusedError } from "../../server/refused-error.ts";
+import { RefusedError } from "../../server/base/refused-error.ts";
 
 export interface GuardedChange {
   readonly edits: readonly LineEdit[];

@@ -13,7 +13,7 @@ import { applyOperations } from "../../plan/compare/apply-operations.ts";
 import { writtenSecrets } from "../../plan/device/secrets/written-secrets.ts";
 import { revealOperations } from "../../plan/render/reveal.ts";
 import type { DevicePlan } from "../../plan/section/plan-device.ts";
-import { RefusedError } from "../../server/refused-error.ts";
+import { RefusedError } from "../../server/base/refused-error.ts";
 import type { SectionRequest } from "./section-request.ts";
 
 const SHOWN_ERRORS = 20;

@@ -6,7 +6,7 @@ import { stateOf } from "../../codec/cli/predict/state.ts";
 import { ownText, statementsIn } from "../../codec/cli/statements.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { type DeviceConnection, canReadOutput } from "../../providers/capability.ts";
-import { RefusedError } from "../../server/refused-error.ts";
+import { RefusedError } from "../../server/base/refused-error.ts";
 
 const SHOWN_NUMBERS = 12;
 const REMEDY =

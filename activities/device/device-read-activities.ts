@@ -15,7 +15,7 @@ import type { PlannedSection } from "../../contract/planned-devices.ts";
 import type { OwnLogin } from "../../plan/section/own-login.ts";
 import type { ReadSource } from "../../contract/api/running/views.ts";
 import type { StoredRead } from "./last-reads.ts";
-import { compute } from "../../server/defects/compute.ts";
+import { compute } from "../../server/intent/defects/compute.ts";
 
 export interface DeviceReadOptions extends SessionServices {
   readonly documents: DeviceDocuments;

@@ -9,7 +9,7 @@ import {
   type SectionParts,
   loadSectionParts,
   withTrees,
-} from "../../server/transactions/section-base.ts";
+} from "../../server/inventory/transactions/section-base.ts";
 
 const MANY_OPERATIONS = 5000;
 /** An estimate, with its nodes in the trees before and after. */

@@ -4,7 +4,7 @@ import type { ReadDocument } from "../../graph/documents/typed-documents.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import { switchEffect, unswitchedEffect } from "../../plan/section/own-login.ts";
 import { CredentialsError } from "../../runtime/secrets/credentials.ts";
-import { RefusedError } from "../../server/refused-error.ts";
+import { RefusedError } from "../../server/base/refused-error.ts";
 import { resolveEndpoint } from "./contact/resolve-endpoint.ts";
 
 export type PlannedLogin = Pick<PlanSection, "credentials" | "effects">;

@@ -4,7 +4,7 @@ import { FailureType } from "../../contract/failure.ts";
 import type { DevicePlan } from "../../plan/section/plan-device.ts";
 import { isProviderError } from "../../providers/error.ts";
 import { writerOf } from "../../providers/write.ts";
-import { RefusedError } from "../../server/refused-error.ts";
+import { RefusedError } from "../../server/base/refused-error.ts";
 import type { SectionRequest } from "./section-request.ts";
 
 /** The plan's secrets must be stored already. */

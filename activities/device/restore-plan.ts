@@ -11,7 +11,7 @@ import { plannedCommands } from "../../plan/cli/planned-commands.ts";
 import { type DevicePlan, planDevice } from "../../plan/section/plan-device.ts";
 import type { PlanningInput } from "../../plan/section/planning-input.ts";
 import { inTurns } from "../../runtime/in-turns.ts";
-import { RefusedError } from "../../server/refused-error.ts";
+import { RefusedError } from "../../server/base/refused-error.ts";
 import { guardedChange } from "./change-guards.ts";
 import { refusedInClearText } from "./clear-text-trial.ts";
 import { withOverrides } from "./device-session.ts";

@@ -1,12 +1,12 @@
 import type { FastifyInstance } from "fastify";
-import { submitEdit } from "../../server/changes/edit.ts";
-import { submitRestore } from "../../server/changes/restore-version.ts";
-import { submitRollback } from "../../server/changes/rollback.ts";
-import { waitForSubmission } from "../../server/changes/submission-state.ts";
-import type { RequestContext } from "../../server/request-context.ts";
+import { submitEdit } from "../../server/delivery/changes/edit.ts";
+import { submitRestore } from "../../server/delivery/changes/restore-version.ts";
+import { submitRollback } from "../../server/delivery/changes/rollback.ts";
+import { waitForSubmission } from "../../server/delivery/changes/submission-state.ts";
+import type { RequestContext } from "../../server/inventory/request-context.ts";
 import { route } from "../http/route.ts";
-import { submitDecommission } from "../../server/devices/lifecycle/decommission.ts";
-import { submitAgentPlan } from "../../server/agents/agent-plan.ts";
+import { submitDecommission } from "../../server/operations/devices/decommission.ts";
+import { submitAgentPlan } from "../../server/integrations/agents/agent-plan.ts";
 import { callerOf } from "../identity/caller.ts";
 
 export function addChangeRoutes(app: FastifyInstance, context: RequestContext): void {

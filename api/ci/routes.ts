@@ -1,9 +1,9 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { CiJobView } from "../../contract/api/ci/views.ts";
-import type { CiService } from "../../server/ci/ci-service.ts";
-import type { RequestContext } from "../../server/request-context.ts";
+import type { CiService } from "../../server/integrations/ci/ci-service.ts";
+import type { RequestContext } from "../../server/inventory/request-context.ts";
 import { route } from "../http/route.ts";
-import { OriginService } from "../../server/origins/origin-service.ts";
+import { OriginService } from "../../server/integrations/origins/origin-service.ts";
 
 export function addCiRoutes(app: FastifyInstance, context: RequestContext, service: CiService): OriginService {
   const origins = new OriginService(context, () => service.jobs());

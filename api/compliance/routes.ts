@@ -1,8 +1,8 @@
 import type { FastifyInstance } from "fastify";
-import { ComplianceChecks } from "../../server/compliance/compliance-checks.ts";
-import { complianceReport } from "../../server/compliance/compliance-report.ts";
-import { submitFix } from "../../server/compliance/fix-rule.ts";
-import type { RequestContext } from "../../server/request-context.ts";
+import { ComplianceChecks } from "../../server/intent/compliance/compliance-checks.ts";
+import { complianceReport } from "../../server/intent/compliance/compliance-report.ts";
+import { submitFix } from "../../server/operations/compliance/fix-rule.ts";
+import type { RequestContext } from "../../server/inventory/request-context.ts";
 import { route } from "../http/route.ts";
 
 export interface ComplianceOptions {

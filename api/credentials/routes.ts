@@ -1,6 +1,6 @@
 import type { FastifyInstance } from "fastify";
-import { retryCredentials, suspendedCredentials } from "../../server/credentials/suspended-credentials.ts";
-import type { RequestContext } from "../../server/request-context.ts";
+import { retryCredentials, suspendedCredentials } from "../../server/inventory/credentials/suspended-credentials.ts";
+import type { RequestContext } from "../../server/inventory/request-context.ts";
 import { route } from "../http/route.ts";
 
 export function addCredentialRoutes(app: FastifyInstance, context: RequestContext): void {

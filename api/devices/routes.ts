@@ -1,23 +1,39 @@
 import type { FastifyInstance, RouteShorthandOptions } from "fastify";
-import { addDevice, probeDevice, probeReport, setDevice } from "../../server/devices/contact/contact-device.ts";
-import { recordingOf } from "../../server/devices/contact/recording.ts";
-import { deviceDetail } from "../../server/devices/device-detail.ts";
-import { planDeviceTest } from "../../server/devices/device-test.ts";
-import { deviceViews } from "../../server/devices/device-views.ts";
-import { listDevices } from "../../server/devices/find-device.ts";
-import { loadInventory } from "../../server/devices/inventory/load-inventory.ts";
-import { resolveDevice, saveDevice } from "../../server/devices/recovery.ts";
-import { getRun, startDriftCheck, startImport, startSnapshot, startStateRead } from "../../server/devices/runs.ts";
-import { metadataUpdater, removeDevice, renameDevice, setDeviceState } from "../../server/devices/update-device.ts";
-import { startWatch, stopWatch, watchStatus } from "../../server/devices/watch/watches.ts";
-import type { WatchService } from "../../server/devices/watch/watch-service.ts";
-import type { RequestContext } from "../../server/request-context.ts";
-import { RequestError } from "../../server/request-error.ts";
+import {
+  addDevice,
+  probeDevice,
+  probeReport,
+  setDevice,
+} from "../../server/inventory/devices/contact/contact-device.ts";
+import { recordingOf } from "../../server/operations/devices/recording.ts";
+import { deviceDetail } from "../../server/operations/devices/device-detail.ts";
+import { planDeviceTest } from "../../server/operations/devices/device-test.ts";
+import { deviceViews } from "../../server/inventory/devices/device-views.ts";
+import { listDevices } from "../../server/inventory/devices/find-device.ts";
+import { loadInventory } from "../../server/operations/devices/load-inventory.ts";
+import { resolveDevice, saveDevice } from "../../server/operations/devices/recovery.ts";
+import {
+  getRun,
+  startDriftCheck,
+  startImport,
+  startSnapshot,
+  startStateRead,
+} from "../../server/operations/devices/runs.ts";
+import {
+  metadataUpdater,
+  removeDevice,
+  renameDevice,
+  setDeviceState,
+} from "../../server/operations/devices/update-device.ts";
+import { startWatch, stopWatch, watchStatus } from "../../server/operations/devices/watch/watches.ts";
+import type { WatchService } from "../../server/operations/devices/watch/watch-service.ts";
+import type { RequestContext } from "../../server/inventory/request-context.ts";
+import { RequestError } from "../../server/base/request-error.ts";
 import { route } from "../http/route.ts";
 import { changesText } from "../../model/metadata-changes.ts";
-import { withDeviceWarnings } from "../../server/devices/device-warnings.ts";
+import { withDeviceWarnings } from "../../server/inventory/devices/device-warnings.ts";
 import { diffSnapshots } from "../../plan/state/snapshots.ts";
-import { getSnapshot } from "../../server/state/snapshots.ts";
+import { getSnapshot } from "../../server/intent/state/snapshots.ts";
 
 export function addDeviceRoutes(app: FastifyInstance, context: RequestContext, watches?: WatchService): void {
   const { store } = context;

@@ -1,7 +1,7 @@
 import type { FastifyInstance } from "fastify";
-import { expectedText, exportedDevices } from "../../server/export/exported-texts.ts";
-import { findRecorded } from "../../server/running/versions.ts";
-import type { ServerContext } from "../../server/server-context.ts";
+import { expectedText, exportedDevices } from "../../server/operations/export/exported-texts.ts";
+import { findRecorded } from "../../server/inventory/running/versions.ts";
+import type { ServerContext } from "../../server/inventory/server-context.ts";
 import { route } from "../http/route.ts";
 import { auditBeforeReply } from "../identity/audit-requests.ts";
 

@@ -1,20 +1,20 @@
 import type { FastifyInstance } from "fastify";
 import type { Logger } from "pino";
-import { blame, childNodes } from "../../server/history/blame.ts";
-import { configurationText } from "../../server/history/desired-configuration.ts";
-import { diffRevisions } from "../../server/history/diff-revisions.ts";
-import { listRevisions, nodeHistory } from "../../server/history/list-history.ts";
-import { MaintenanceRuns } from "../../server/history/maintenance.ts";
-import { pageOf } from "../../server/page.ts";
-import type { RequestContext } from "../../server/request-context.ts";
-import { readsLiterals } from "../../server/identity/scopes/literal-access.ts";
-import { exportSecrets } from "../../server/secrets/export-secrets.ts";
+import { blame, childNodes } from "../../server/intent/history/blame.ts";
+import { configurationText } from "../../server/inventory/history/desired-configuration.ts";
+import { diffRevisions } from "../../server/intent/history/diff-revisions.ts";
+import { listRevisions, nodeHistory } from "../../server/intent/history/list-history.ts";
+import { MaintenanceRuns } from "../../server/operations/history/maintenance.ts";
+import { pageOf } from "../../server/base/page.ts";
+import type { RequestContext } from "../../server/inventory/request-context.ts";
+import { readsLiterals } from "../../server/delivery/scopes/literal-access.ts";
+import { exportSecrets } from "../../server/inventory/secrets/export-secrets.ts";
 import { auditBeforeReply } from "../identity/audit-requests.ts";
 import { callerOf } from "../identity/caller.ts";
 import { refuseUnknownDocument } from "../http/newer-kinds.ts";
 import { route } from "../http/route.ts";
-import { shownDocument } from "../../server/history/shown-document.ts";
-import { redactedBlame, redactedHistory } from "../../server/agents/redact-nodes.ts";
+import { shownDocument } from "../../server/intent/history/shown-document.ts";
+import { redactedBlame, redactedHistory } from "../../server/integrations/agents/redact-nodes.ts";
 
 export function addHistoryRoutes(app: FastifyInstance, context: RequestContext, logger: Logger): void {
   const { store } = context;

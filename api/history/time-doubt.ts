@@ -1,7 +1,7 @@
 import type { FastifyInstance } from "fastify";
 import { TIME_DOUBT_HEADER } from "../../contract/api/protocol.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { timeDoubt } from "../../server/history/revision-query.ts";
+import { timeDoubt } from "../../server/inventory/history/revision-query.ts";
 
 /** A header, because many routes that take `at` reply with a list or a text. */
 export function addTimeDoubtHeader(app: FastifyInstance, store: GraphStore): void {

@@ -1,7 +1,7 @@
 import type { FastifyInstance } from "fastify";
-import { exportedGoalText, exportedGoals } from "../../server/hosts/exported-goals.ts";
-import { submitHostGoal } from "../../server/hosts/host-goals.ts";
-import type { RequestContext } from "../../server/request-context.ts";
+import { exportedGoalText, exportedGoals } from "../../server/operations/hosts/exported-goals.ts";
+import { submitHostGoal } from "../../server/operations/hosts/host-goals.ts";
+import type { RequestContext } from "../../server/inventory/request-context.ts";
 import { route } from "../http/route.ts";
 
 export function addHostRoutes(app: FastifyInstance, context: RequestContext): void {

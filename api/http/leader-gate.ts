@@ -2,7 +2,7 @@ import type { FastifyInstance, FastifyReply } from "fastify";
 import type { ApiErrorBody } from "../../contract/api/common.ts";
 import { EPOCH_HEADER, NO_EPOCH } from "../../contract/api/protocol.ts";
 import type { Claim } from "../../graph/backend/backend.ts";
-import { errorAnswer } from "../../server/request-error.ts";
+import { errorAnswer } from "../../server/base/request-error.ts";
 
 /** Anyone may get this answer, so it does not name the database. */
 export const DATABASE_UNAVAILABLE: ApiErrorBody = {

@@ -5,7 +5,7 @@ import type { FastifyError, FastifyReply, FastifyRequest } from "fastify";
 import { VERSION_HEADER } from "../../contract/api/protocol.ts";
 import { errorCode } from "../../runtime/durable-folder.ts";
 import { packageVersion } from "../../runtime/package-version.ts";
-import { badRequest } from "../../server/request-error.ts";
+import { badRequest } from "../../server/base/request-error.ts";
 
 export function answerBadUrl({ statusCode }: FastifyError, _request: FastifyRequest, reply: FastifyReply): void {
   const isLong = statusCode === 414;

@@ -2,8 +2,8 @@
 import type { FastifyRequest } from "fastify";
 import type { DefinitionView } from "../../contract/api/services/views.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { findPlan } from "../../server/plans/find-plan.ts";
-import { type RequestError, conflict } from "../../server/request-error.ts";
+import { findPlan } from "../../server/delivery/plans/find-plan.ts";
+import { type RequestError, conflict } from "../../server/base/request-error.ts";
 import { member } from "../../services/review/stored-json.ts";
 import { isCliBefore } from "./early-cli.ts";
 

@@ -4,8 +4,8 @@ import type { ParameterName, RouteDeclaration } from "../../contract/api/route.t
 import { type Declaration, type Endpoint, type Reply, routes } from "../../contract/api/routes.ts";
 import type { Output } from "../../contract/api/schema.ts";
 import type { EarlierCli } from "../../contract/plan-reader.ts";
-import { readInput } from "../../server/read-input.ts";
-import { badRequest } from "../../server/request-error.ts";
+import { readInput } from "../../server/base/read-input.ts";
+import { badRequest } from "../../server/base/request-error.ts";
 import { actorOf } from "../identity/caller.ts";
 import { withPlanReader } from "./early-cli.ts";
 

@@ -4,8 +4,8 @@ import { LRUCache } from "lru-cache";
 import type { Logger } from "pino";
 import type { AuditEvent } from "../../contract/api/identity/views.ts";
 import type { AuditLog } from "../../graph/audit/audit-log.ts";
-import { errorAnswer } from "../../server/request-error.ts";
-import { AuthenticationError } from "../../server/identity/caller.ts";
+import { errorAnswer } from "../../server/base/request-error.ts";
+import { AuthenticationError } from "../../server/base/identity/caller.ts";
 import { actorOf } from "./caller.ts";
 
 declare module "fastify" {

@@ -2,7 +2,7 @@
 import { isIP } from "node:net";
 import type { FastifyRequest } from "fastify";
 import type { AuthSettings } from "../../runtime/api/auth-settings.ts";
-import { RequestError, badRequest } from "../../server/request-error.ts";
+import { RequestError, badRequest } from "../../server/base/request-error.ts";
 
 /** The origin that the client addressed. Behind a TLS proxy, only `auth.publicUrl` has the right scheme. */
 export function requestOrigin({ protocol, host, headers }: FastifyRequest, { publicUrl }: AuthSettings): URL {

@@ -1,10 +1,10 @@
 import type { FastifyRequest } from "fastify";
 import { ACTOR_HEADER } from "../../contract/api/protocol.ts";
-import { badRequest } from "../../server/request-error.ts";
-import { type Caller, unauthorized } from "../../server/identity/caller.ts";
+import { badRequest } from "../../server/base/request-error.ts";
+import { type Caller, unauthorized } from "../../server/base/identity/caller.ts";
 import type { DecisionSource } from "../../contract/decision-source.ts";
 import type { UserDirectory } from "../../graph/access/user-directory.ts";
-import { credentialOf } from "../../server/identity/credentials.ts";
+import { credentialOf } from "../../server/base/identity/credentials.ts";
 
 declare module "fastify" {
   interface FastifyRequest {

@@ -2,7 +2,7 @@ import { parse, serialize } from "cookie";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import type { AuthSettings } from "../../runtime/api/auth-settings.ts";
 import { requestOrigin } from "./browser-origin.ts";
-import { ExpiringSecrets } from "../../server/identity/expiring-secrets.ts";
+import { ExpiringSecrets } from "../../server/base/identity/expiring-secrets.ts";
 
 interface CookieOptions {
   readonly name: string;

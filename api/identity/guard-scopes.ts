@@ -3,11 +3,11 @@ import type { FastifyInstance } from "fastify";
 import type { MetadataChange } from "../../model/device-metadata.ts";
 import { scopeFor } from "../../model/scoped-roles.ts";
 import type { AuthSettings } from "../../runtime/api/auth-settings.ts";
-import type { WatchService } from "../../server/devices/watch/watch-service.ts";
-import { requireLabelRights } from "../../server/identity/scopes/protected-labels.ts";
-import { type ScopedRequest, requireScope } from "../../server/identity/scopes/request-scope.ts";
-import { readInput } from "../../server/read-input.ts";
-import type { RequestContext } from "../../server/request-context.ts";
+import type { WatchService } from "../../server/operations/devices/watch/watch-service.ts";
+import { requireLabelRights } from "../../server/delivery/scopes/protected-labels.ts";
+import { type ScopedRequest, requireScope } from "../../server/delivery/scopes/request-scope.ts";
+import { readInput } from "../../server/base/read-input.ts";
+import type { RequestContext } from "../../server/inventory/request-context.ts";
 import { actorOf, callerOf } from "./caller.ts";
 
 interface ScopeOptions {

@@ -1,7 +1,7 @@
 /** Authenticates and authorizes each request. */
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { AuthSettings } from "../../runtime/api/auth-settings.ts";
-import type { Authenticator } from "../../server/identity/authenticator.ts";
+import type { Authenticator } from "../../server/base/identity/authenticator.ts";
 import {
   AuthenticationError,
   type Caller,
@@ -9,13 +9,13 @@ import {
   forbidden,
   hasScopedRole,
   requireRole,
-} from "../../server/identity/caller.ts";
-import { checkRestrictedFields } from "../../server/identity/restricted-fields.ts";
+} from "../../server/base/identity/caller.ts";
+import { checkRestrictedFields } from "../../server/base/identity/restricted-fields.ts";
 import { refuseCrossSite, refuseUnknownHost } from "./browser-origin.ts";
 import { bearerToken, callerOf } from "./caller.ts";
 import type { CookieStore } from "./cookie-store.ts";
 import { AGENT_HEADER, AGENT_NAME, AGENT_NAME_FORM } from "../../contract/api/protocol.ts";
-import { badRequest } from "../../server/request-error.ts";
+import { badRequest } from "../../server/base/request-error.ts";
 
 export interface IdentityContext {
   readonly settings: AuthSettings;

@@ -5,8 +5,8 @@ import { proxiedFetch } from "../../runtime/http/proxied-fetch.ts";
 import type { OidcSettings } from "../../runtime/api/auth-settings.ts";
 import { isPrivateTransport } from "../../runtime/api/private-transport.ts";
 import { resolveSecret } from "../../runtime/secrets/secret-reference.ts";
-import { RequestError } from "../../server/request-error.ts";
-import { type Claims, claimOf } from "../../server/identity/oidc-user.ts";
+import { RequestError } from "../../server/base/request-error.ts";
+import { type Claims, claimOf } from "../../server/base/identity/oidc-user.ts";
 
 export interface LoginAttempt {
   readonly redirectUri: string;

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from "fastify";
-import { nodeImpact, serviceImpact } from "../../server/impact/impact.ts";
-import type { RequestContext } from "../../server/request-context.ts";
+import { nodeImpact, serviceImpact } from "../../server/intent/impact/impact.ts";
+import type { RequestContext } from "../../server/inventory/request-context.ts";
 import { route } from "../http/route.ts";
 
 export function addImpactRoutes(app: FastifyInstance, context: RequestContext): void {

@@ -1,9 +1,9 @@
 import type { FastifyInstance } from "fastify";
-import { queryPages } from "../../server/queries/query-pages.ts";
-import { search } from "../../server/queries/search.ts";
-import type { ServerContext } from "../../server/server-context.ts";
+import { queryPages } from "../../server/intent/queries/query-pages.ts";
+import { search } from "../../server/intent/queries/search.ts";
+import type { ServerContext } from "../../server/inventory/server-context.ts";
 import { route } from "../http/route.ts";
-import { timeDoubt } from "../../server/history/revision-query.ts";
+import { timeDoubt } from "../../server/inventory/history/revision-query.ts";
 
 export function addQueryRoutes(app: FastifyInstance, context: ServerContext): void {
   const pageOf = queryPages(context);

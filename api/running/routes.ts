@@ -1,9 +1,9 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import type { RequestContext } from "../../server/request-context.ts";
-import type { Audience } from "../../server/running/shown-tree.ts";
-import { diffVersions } from "../../server/running/version-diff.ts";
-import { runningText } from "../../server/running/version-text.ts";
-import { listVersions, versionFeed } from "../../server/running/versions.ts";
+import type { RequestContext } from "../../server/inventory/request-context.ts";
+import type { Audience } from "../../server/inventory/running/shown-tree.ts";
+import { diffVersions } from "../../server/inventory/running/version-diff.ts";
+import { runningText } from "../../server/inventory/running/version-text.ts";
+import { listVersions, versionFeed } from "../../server/inventory/running/versions.ts";
 import { route } from "../http/route.ts";
 import { callerOf } from "../identity/caller.ts";
 

@@ -2,12 +2,12 @@ import { Readable } from "node:stream";
 import type { FastifyInstance, FastifyRequest, RouteShorthandOptions } from "fastify";
 import type { Logger } from "pino";
 import type { SyncReport } from "../../contract/api/sources/views.ts";
-import { requireRole } from "../../server/identity/caller.ts";
-import { LocalRuns } from "../../server/local-runs.ts";
-import type { RequestContext } from "../../server/request-context.ts";
-import { RequestError, notFound } from "../../server/request-error.ts";
-import { readSnapshot } from "../../server/sources/source-files.ts";
-import { type SourceService, findSource, noWebhook } from "../../server/sources/source-service.ts";
+import { requireRole } from "../../server/base/identity/caller.ts";
+import { LocalRuns } from "../../server/intent/local-runs.ts";
+import type { RequestContext } from "../../server/inventory/request-context.ts";
+import { RequestError, notFound } from "../../server/base/request-error.ts";
+import { readSnapshot } from "../../server/intent/sources/source-files.ts";
+import { type SourceService, findSource, noWebhook } from "../../server/integrations/sources/source-service.ts";
 import { route } from "../http/route.ts";
 import { callerOf } from "../identity/caller.ts";
 

@@ -1,7 +1,7 @@
 /** Liveness, readiness and Prometheus metrics, for the API and for a worker's own listener. */
 import type { FastifyInstance } from "fastify";
 import type { Logger } from "pino";
-import { type Monitor, checkReadiness } from "../../server/system/monitor.ts";
+import { type Monitor, checkReadiness } from "../../server/base/background/monitor.ts";
 import { route } from "../http/route.ts";
 
 export function addMonitoringRoutes(app: FastifyInstance, monitor: Monitor, logger: Logger): void {

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from "fastify";
-import type { AcceptedPolicies } from "../../server/policies/accepted-policies.ts";
-import { conflict } from "../../server/request-error.ts";
+import type { AcceptedPolicies } from "../../server/inventory/policies/accepted-policies.ts";
+import { conflict } from "../../server/base/request-error.ts";
 import { route } from "../http/route.ts";
 
 /** Requests that stop or finish work. */

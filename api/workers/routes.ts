@@ -1,12 +1,12 @@
 import type { FastifyInstance } from "fastify";
 import { BUILD_HEADER } from "../../contract/api/protocol.ts";
 import type { WorkerSettings } from "../../contract/api/workers/views.ts";
-import { findDevice } from "../../server/devices/find-device.ts";
-import type { WatchService } from "../../server/devices/watch/watch-service.ts";
-import { requireWatches } from "../../server/devices/watch/watches.ts";
-import type { RequestContext } from "../../server/request-context.ts";
-import { workerService } from "../../server/workers/worker-service.ts";
-import { buildRefusal, settingsForWorkers } from "../../server/workers/worker-settings.ts";
+import { findDevice } from "../../server/inventory/devices/find-device.ts";
+import type { WatchService } from "../../server/operations/devices/watch/watch-service.ts";
+import { requireWatches } from "../../server/operations/devices/watch/watches.ts";
+import type { RequestContext } from "../../server/inventory/request-context.ts";
+import { workerService } from "../../server/operations/workers/worker-service.ts";
+import { buildRefusal, settingsForWorkers } from "../../server/operations/workers/worker-settings.ts";
 import { route } from "../http/route.ts";
 
 export interface WorkerOptions extends Pick<WorkerSettings, "providers"> {

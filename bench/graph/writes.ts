@@ -1,5 +1,5 @@
 /** Desired state written through the store as activities write it: imports, and services with their rules. */
-import { compilePut } from "../../server/changes/put.ts";
+import { compilePut } from "../../server/delivery/changes/put.ts";
 import { stateFor } from "../../services/put/narrow-state.ts";
 import { type GraphStore, openStore } from "../../graph/store.ts";
 import type { Item } from "../../model/item.ts";
@@ -8,7 +8,7 @@ import { checkBasis } from "../../services/ownership/basis.ts";
 import type { DesiredDevice, RevisionBody } from "../../services/desired-state.ts";
 import { observeChange } from "../../services/ownership/observe-change.ts";
 import { MODULE_SET, OBSERVATION, benchSchema, deviceRecord, serviceSubmission } from "./network.ts";
-import { Caches } from "../../server/caches.ts";
+import { Caches } from "../../server/base/caches.ts";
 
 const schema: Schema = benchSchema();
 

@@ -26,9 +26,9 @@ import { MODULE_SET_DOCUMENTS, SERVICE_MTU, deviceItems, deviceRecord, serviceSu
 import { addDevice, importDevices, openBenchStore, putServices } from "../graph/writes.ts";
 import type { WorkReport } from "../measure.ts";
 import { valueOf } from "../model/loading.ts";
-import { serverContext } from "../../server/server-context.ts";
-import { CredentialGuard } from "../../server/credentials/credential-guard.ts";
-import { loginService } from "../../server/workers/worker-service.ts";
+import { serverContext } from "../../server/inventory/server-context.ts";
+import { CredentialGuard } from "../../server/inventory/credentials/credential-guard.ts";
+import { loginService } from "../../server/operations/workers/worker-service.ts";
 
 /** Devices of one revision when the graph is filled: a revision costs more than the devices in it. */
 const BATCH = 50;

@@ -1,9 +1,9 @@
 /** What 50 compliance rules add to the server's steps of a one-leaf plan. Device sessions and Temporal are left out. */
 import { join } from "node:path";
 import { canonicalJson } from "../../graph/canonical-json.ts";
-import { proposalSteps } from "../../server/changes/proposals.ts";
-import { commitBody } from "../../server/history/revisions.ts";
-import { type ServerContext, serverContext } from "../../server/server-context.ts";
+import { proposalSteps } from "../../server/delivery/changes/proposals.ts";
+import { commitBody } from "../../server/delivery/transactions/revisions.ts";
+import { type ServerContext, serverContext } from "../../server/inventory/server-context.ts";
 import { createRegistry } from "../../worker/providers.ts";
 import { startClock } from "../clock.ts";
 import { type BenchOptions, type Figure, type Sample, comparedFigure } from "../figure.ts";

@@ -1,7 +1,7 @@
 /** Lets a test run the server's tasks for approved changes and calendars at once, and stop them in between. */
 import { setTimeout as pause } from "node:timers/promises";
-import type { BackgroundTask } from "../../server/background/background-task.ts";
-import { Tasks } from "../../server/tasks.ts";
+import type { BackgroundTask } from "../../server/base/background/background-task.ts";
+import { Tasks } from "../../server/base/tasks.ts";
 
 /** By task: after a run it does nothing for this many times as long, up to a limit. */
 const REST_FACTORS: Readonly<Record<string, number>> = { "approved-changes": 4, calendars: 0 };

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { checkSetup } from "../../server/ci/check-setup.ts";
-import { openForge } from "../../server/forges/open-forge.ts";
+import { checkSetup } from "../../server/integrations/ci/check-setup.ts";
+import { openForge } from "../../server/base/forges/open-forge.ts";
 import { eventually } from "../support/eventually.ts";
 import { forgeContract } from "../support/forge/forge-contract.ts";
 import { type GiteaRepository, createRepository } from "../support/forge/gitea-repository.ts";

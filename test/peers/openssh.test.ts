@@ -9,8 +9,8 @@ import { type KeyFile, OpenSshLab, missingOpenSsh } from "../support/openssh.ts"
 import { describePeer } from "../support/peer-suite.ts";
 import { openDevice } from "../../activities/device/device-session.ts";
 import { openSecretBox } from "../../runtime/secrets/secrets.ts";
-import { CredentialGuard } from "../../server/credentials/credential-guard.ts";
-import { loginService } from "../../server/workers/worker-service.ts";
+import { CredentialGuard } from "../../server/inventory/credentials/credential-guard.ts";
+import { loginService } from "../../server/operations/workers/worker-service.ts";
 import { createRegistry } from "../../worker/providers.ts";
 import { eventually } from "../support/eventually.ts";
 

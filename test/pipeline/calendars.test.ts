@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import type { ChangeOptions } from "../../contract/api/changes/requests.ts";
 import type { AuditEntry } from "../../contract/api/identity/views.ts";
 import type { PlanActions, PlanSummary } from "../../contract/api/plans/views.ts";
-import { webhookEvent } from "../../server/webhooks/webhook-event.ts";
+import { webhookEvent } from "../../server/integrations/webhooks/webhook-event.ts";
 import type { Simulator } from "../../simulator/simulator.ts";
 import { type CalendarSite, calendarText, startCalendarSite, weekly } from "../support/calendar-site.ts";
 import { eventually } from "../support/eventually.ts";

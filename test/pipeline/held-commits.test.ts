@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { applyExitCode, applyLines } from "../../client/cli/ci/apply-result.ts";
-import { webhookEvent } from "../../server/webhooks/webhook-event.ts";
+import { webhookEvent } from "../../server/integrations/webhooks/webhook-event.ts";
 import { rejects } from "../faults/cell.ts";
 import { eventually } from "../support/eventually.ts";
 import { addUsers } from "../support/forge/ci-site.ts";

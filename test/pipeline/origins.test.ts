@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import type { CiJobView } from "../../contract/api/ci/views.ts";
 import type { StartedSubmission } from "../../contract/api/common.ts";
 import { readApiAccess } from "../../runtime/api/api-access.ts";
-import { openForge } from "../../server/forges/open-forge.ts";
+import { openForge } from "../../server/base/forges/open-forge.ts";
 import type { Fault } from "../../simulator/faults/faults.ts";
 import { DirectoryLab } from "../support/directory-lab.ts";
 import { eventually } from "../support/eventually.ts";

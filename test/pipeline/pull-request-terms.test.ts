@@ -1,6 +1,6 @@
 /** The terms that a pull request states in its description, on the mocks of GitHub and GitLab. */
 import { expect, onTestFinished, test } from "vitest";
-import { openForge } from "../../server/forges/open-forge.ts";
+import { openForge } from "../../server/base/forges/open-forge.ts";
 import { eventually } from "../support/eventually.ts";
 import { addUsers } from "../support/forge/ci-site.ts";
 import { startMockForge } from "../support/forge/mock-forge.ts";

@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { openForge } from "../../server/forges/open-forge.ts";
+import { openForge } from "../../server/base/forges/open-forge.ts";
 import { readModules } from "../../simulator/simulator-config.ts";
 import { rejects } from "../faults/cell.ts";
 import { linesService } from "../support/cli/lab.ts";

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { readApiAccess } from "../../runtime/api/api-access.ts";
-import { openForge } from "../../server/forges/open-forge.ts";
-import { expiredRoles } from "../../server/identity/oidc-user.ts";
+import { openForge } from "../../server/base/forges/open-forge.ts";
+import { expiredRoles } from "../../server/base/identity/oidc-user.ts";
 import { startMockForge } from "../support/forge/mock-forge.ts";
 import { send } from "../support/identity/api-with-users.ts";
 import { authorize, startProvider } from "../support/identity/oidc-provider.ts";

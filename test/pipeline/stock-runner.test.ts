@@ -9,7 +9,7 @@ import { WORKFLOW_PATHS } from "../../client/cli/init/starter-files.ts";
 import { readApiAccess } from "../../runtime/api/api-access.ts";
 import { packageRoot } from "../../runtime/package-root.ts";
 import { packageVersion } from "../../runtime/package-version.ts";
-import { cliInstaller } from "../../server/system/cli-installer.ts";
+import { cliInstaller } from "../../server/operations/system/cli-installer.ts";
 import { generateTlsIdentity } from "../../simulator/protocols/certificates.ts";
 import { startMockForge } from "../support/forge/mock-forge.ts";
 import { runOnStockRunner } from "../support/forge/stock-runner.ts";

@@ -15,12 +15,12 @@ import type {
   UpdateAnswer,
   UpdateRequest,
 } from "../../runtime/temporal/temporal-port.ts";
-import type { ServerOptions } from "../../server/server-context.ts";
+import type { ServerOptions } from "../../server/inventory/server-context.ts";
 import { createRegistry } from "../../worker/providers.ts";
 import { testFolder } from "./graph-bodies.ts";
 import { type CliOutcome, runInProcess } from "./run-cli.ts";
-import { type RequestContext, requestContext } from "../../server/request-context.ts";
-import { Tasks } from "../../server/tasks.ts";
+import { type RequestContext, requestContext } from "../../server/inventory/request-context.ts";
+import { Tasks } from "../../server/base/tasks.ts";
 
 /** Remembers what it was asked; the test says how workflows stand and what updates are answered. */
 export class PlayedTemporal implements TemporalPort {

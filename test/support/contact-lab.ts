@@ -16,8 +16,8 @@ import { openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { type Simulator, type SimulatorOptions, startSimulator } from "../../simulator/simulator.ts";
 import { createRegistry } from "../../worker/providers.ts";
 import { testFolder } from "./graph-bodies.ts";
-import { CredentialGuard } from "../../server/credentials/credential-guard.ts";
-import { loginService } from "../../server/workers/worker-service.ts";
+import { CredentialGuard } from "../../server/inventory/credentials/credential-guard.ts";
+import { loginService } from "../../server/operations/workers/worker-service.ts";
 
 const LOGIN = { username: "tester", password: "correct horse" };
 

@@ -5,12 +5,12 @@
 import { rmSync } from "node:fs";
 import { removeAt, setItem } from "./edit-tree.ts";
 import { itemsOf, treeFromItems } from "../../codec/items.ts";
-import { compileRollback } from "../../server/changes/rollback.ts";
-import { type CompileContext } from "../../server/changes/compile-context.ts";
-import { compilePut } from "../../server/changes/put.ts";
-import { compileRemove } from "../../server/changes/removal.ts";
+import { compileRollback } from "../../server/delivery/changes/rollback.ts";
+import { type CompileContext } from "../../server/inventory/compile-context.ts";
+import { compilePut } from "../../server/delivery/changes/put.ts";
+import { compileRemove } from "../../server/delivery/changes/removal.ts";
 import { stateFor } from "../../services/put/narrow-state.ts";
-import { RefusedError } from "../../server/refused-error.ts";
+import { RefusedError } from "../../server/base/refused-error.ts";
 import { renderGoal } from "../../codec/device-goal.ts";
 import { canonicalJson, digestOf } from "../../graph/canonical-json.ts";
 import { type GraphStore, openStore } from "./postgres/either-store.ts";
@@ -23,7 +23,7 @@ import { deviceRecord } from "./graph-bodies.ts";
 import { network } from "./ownership-network.ts";
 import { type HistoryStep, refuseOthers } from "./random-histories.ts";
 import { valueOf } from "./results.ts";
-import { Caches } from "../../server/caches.ts";
+import { Caches } from "../../server/base/caches.ts";
 
 const MODULES = digestOf("modules of the network of the stories");
 const HOUR = 3_600_000;

@@ -11,7 +11,7 @@ import type { DeviceActivities, GraphActivities } from "../../contract/activitie
 import type { DeviceReference } from "../../contract/device-reference.ts";
 import type { PlanOptions, Submission } from "../../contract/workflows.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
-import { recordBehaviour } from "../../server/devices/behaviour/stored-behaviour.ts";
+import { recordBehaviour } from "../../server/inventory/devices/behaviour/stored-behaviour.ts";
 import { type GraphStore, openStore } from "./postgres/either-store.ts";
 import { outlineModule } from "../../model/module-outline.ts";
 import type { Schema } from "../../model/schema.ts";
@@ -32,9 +32,9 @@ import type { ServerClient } from "../../runtime/api/server-client.ts";
 import { openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { testFolder } from "./graph-bodies.ts";
 import { valueOf } from "./results.ts";
-import { serverContext } from "../../server/server-context.ts";
-import { CredentialGuard } from "../../server/credentials/credential-guard.ts";
-import { loginService } from "../../server/workers/worker-service.ts";
+import { serverContext } from "../../server/inventory/server-context.ts";
+import { CredentialGuard } from "../../server/inventory/credentials/credential-guard.ts";
+import { loginService } from "../../server/operations/workers/worker-service.ts";
 
 export type ReadDevice = (schema: Schema, profile: DeviceProfile) => ReadTree;
 

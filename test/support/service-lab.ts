@@ -15,8 +15,8 @@ import { checkBasis } from "../../services/ownership/basis.ts";
 import { createRegistry } from "../../worker/providers.ts";
 import { importDevice } from "./api-lab.ts";
 import { deviceRecord, testFolder } from "./graph-bodies.ts";
-import { type ServerContext, serverContext } from "../../server/server-context.ts";
-import { revisionLocks } from "../../server/transactions/revision-locks.ts";
+import { type ServerContext, serverContext } from "../../server/inventory/server-context.ts";
+import { revisionLocks } from "../../server/delivery/transactions/revision-locks.ts";
 
 export type LabSubmission = string | Partial<SubmissionDocument>;
 

@@ -1,11 +1,11 @@
 /** The fleet activities of workflow tests. Lists are the real ones, on documents in memory. */
-import { listSteps } from "../../server/list-steps.ts";
+import { listSteps } from "../../server/base/list-steps.ts";
 import type { ListActivities, RolloutActivities } from "../../contract/activities/fleet.ts";
 import type { RolloutSchedule } from "../../contract/workflows/fleet.ts";
 import { type ListStore, storeList } from "../../graph/documents/stored-list.ts";
 import { notApplied } from "../../contract/temporal/cut-outcomes.ts";
 import type { TransactionRecord } from "../../contract/transaction-record.ts";
-import { transactionResult } from "../../server/transactions/transaction-result.ts";
+import { transactionResult } from "../../server/delivery/transactions/transaction-result.ts";
 import { type FakeDevice, sectionOf } from "./workflow-device.ts";
 
 /** Every revision body of these tests, which is named `body-PLAN`. It needs no locks of its own. */

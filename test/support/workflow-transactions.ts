@@ -1,7 +1,7 @@
 /** The transaction activities of workflow tests: the real lock table and transaction journal, in memory, with fake devices. */
 import { Context } from "@temporalio/activity";
 import { createLockActivities } from "../../activities/control/graph-activities.ts";
-import { participantOf } from "../../server/transactions/open-transaction.ts";
+import { participantOf } from "../../server/delivery/transactions/open-transaction.ts";
 import type {
   Batch,
   DeviceWrites,
@@ -21,7 +21,7 @@ import {
   applyTransactionEvent,
   isUnresolved,
 } from "../../graph/transactions/transaction-journal.ts";
-import { transactionResult } from "../../server/transactions/transaction-result.ts";
+import { transactionResult } from "../../server/delivery/transactions/transaction-result.ts";
 import { memoryLog } from "./memory-log.ts";
 import { type DeviceStep, type FakeDevice, partsOf, referenceTo } from "./workflow-device.ts";
 import type { ListStore } from "../../graph/documents/stored-list.ts";

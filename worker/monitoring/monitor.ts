@@ -4,7 +4,7 @@ import { Gauge, collectDefaultMetrics } from "prom-client";
 import { addMonitoringRoutes } from "../../api/system/monitoring-routes.ts";
 import { portVariable, variable } from "../../runtime/environment.ts";
 import { THIS_BUILD } from "../../runtime/build-id.ts";
-import { type Monitor, emptyMonitor } from "../../server/system/monitor.ts";
+import { type Monitor, emptyMonitor } from "../../server/base/background/monitor.ts";
 import type { Closer } from "../roles/role-context.ts";
 
 export function createMonitor(role: string): Monitor {

@@ -3,7 +3,7 @@ import type { Logger } from "pino";
 import type { ProviderRegistry } from "../../providers/registry.ts";
 import type { TemporalSettings } from "../../runtime/temporal/settings.ts";
 import type { TenureConfig } from "../settings/config.ts";
-import type { Monitor } from "../../server/system/monitor.ts";
+import type { Monitor } from "../../server/base/background/monitor.ts";
 
 export type Closer = () => Promise<unknown>;
 

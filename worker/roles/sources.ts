@@ -1,9 +1,9 @@
 /** Starts the inventory sources and their Temporal Schedules. */
 import { WorkflowName, workflowId } from "../../contract/workflows.ts";
 import { Schedules } from "../../runtime/temporal/schedules.ts";
-import type { RequestContext } from "../../server/request-context.ts";
-import { addSourceMetrics } from "../../server/sources/source-metrics.ts";
-import { SourceService } from "../../server/sources/source-service.ts";
+import type { RequestContext } from "../../server/inventory/request-context.ts";
+import { addSourceMetrics } from "../../server/integrations/sources/source-metrics.ts";
+import { SourceService } from "../../server/integrations/sources/source-service.ts";
 import type { RoleContext } from "./role-context.ts";
 
 export interface StartedSources {

@@ -3,9 +3,9 @@ import { withHeartbeat } from "../../activities/heartbeat.ts";
 import { WorkflowName, workflowId } from "../../contract/workflows.ts";
 import { UPKEEP_TASKS, type UpkeepActivities } from "../../contract/workflows/upkeep.ts";
 import { Schedules } from "../../runtime/temporal/schedules.ts";
-import { UpkeepService } from "../../server/upkeep/upkeep-service.ts";
+import { UpkeepService } from "../../server/operations/upkeep/upkeep-service.ts";
 import type { RoleContext } from "./role-context.ts";
-import type { RequestContext } from "../../server/request-context.ts";
+import type { RequestContext } from "../../server/inventory/request-context.ts";
 
 export async function startUpkeep(
   context: RoleContext,

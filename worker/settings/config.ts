@@ -13,15 +13,15 @@ import { EARLIER_CLIS } from "../../contract/plan-reader.ts";
 import { dataPaths } from "../../runtime/paths.ts";
 import type { TransactionTiming } from "../../contract/workflows/transaction.ts";
 import { DEFAULT_MAX_DEVICES } from "../../contract/workflows.ts";
-import { repositoriesSchema } from "../../server/forges/settings.ts";
-import { sourcesSchema } from "../../server/sources/settings.ts";
-import { upkeepSchema } from "../../server/upkeep/settings.ts";
-import { webhooksSchema } from "../../server/webhooks/settings.ts";
+import { repositoriesSchema } from "../../server/base/forges/settings.ts";
+import { sourcesSchema } from "../../server/integrations/sources/settings.ts";
+import { upkeepSchema } from "../../server/operations/upkeep/settings.ts";
+import { webhooksSchema } from "../../server/integrations/webhooks/settings.ts";
 import { authSchema } from "../../runtime/api/auth-settings.ts";
 import { durationSetting } from "../../runtime/setting-schemas.ts";
 import { readUserFile } from "../../runtime/user-file.ts";
 import { PLAIN_MESSAGES } from "../../model/field-messages.ts";
-import { runningHistorySchema } from "../../server/running/settings.ts";
+import { runningHistorySchema } from "../../server/inventory/running/settings.ts";
 import { INPUT_LIMITS } from "../../model/input-limits.ts";
 
 /** Every limit and time-out has a default here; an error about one names its setting. */

@@ -4,7 +4,7 @@ import { digestOf } from "../../graph/canonical-json.ts";
 import type { ValidationPolicy } from "../../model/validation/policy.ts";
 import type { ApprovalPolicy } from "../../plan/approval/approval-policy.ts";
 import type { GivenProfiles } from "../../graph/documents/device-knowledge.ts";
-import type { PolicyDigests } from "../../server/policies/policy-digests.ts";
+import type { PolicyDigests } from "../../server/inventory/policies/policy-digests.ts";
 import type { RoleContext } from "../roles/role-context.ts";
 import { readConfiguredApproval, readConfiguredPolicy } from "./config.ts";
 import { readGivenProfiles } from "./device-profiles.ts";

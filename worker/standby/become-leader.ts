@@ -14,8 +14,8 @@ import { StoreError, isStoreError } from "../../graph/store-error.ts";
 import { DEPOSED_EXIT_CODE } from "../../runtime/deposed.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
 import { type DataPaths, dataPaths } from "../../runtime/paths.ts";
-import { refuseMissingKeys } from "../../server/secrets/required-keys.ts";
-import { replicaAlerts } from "../../server/system/replica-alerts.ts";
+import { refuseMissingKeys } from "../../server/inventory/secrets/required-keys.ts";
+import { replicaAlerts } from "../../server/operations/system/replica-alerts.ts";
 import { listenSettings } from "../roles/listen-settings.ts";
 import type { RoleContext } from "../roles/role-context.ts";
 import { graphOptions } from "../roles/graph-options.ts";
@@ -26,8 +26,8 @@ import { type Policies, readPolicies } from "../settings/policies.ts";
 import { policyNotice } from "./policy-notice.ts";
 import { parseConnectionUrl } from "../../graph/backend/postgres/connection-url.ts";
 import { DiskSpace } from "../../graph/disk/free-space.ts";
-import { monitorDisk } from "../../server/disk/monitor-disk.ts";
-import { monitorPostgresCertificate } from "../../server/system/postgres-certificate.ts";
+import { monitorDisk } from "../../server/inventory/disk/monitor-disk.ts";
+import { monitorPostgresCertificate } from "../../server/operations/system/postgres-certificate.ts";
 import { reserveBytesOf } from "../settings/config.ts";
 
 export interface StandbyOptions {

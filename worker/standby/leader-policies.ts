@@ -1,7 +1,7 @@
 import type { Alert } from "../../contract/api/system/views.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { AcceptedPolicies } from "../../server/policies/accepted-policies.ts";
-import { type PolicyDigests, differingSettings } from "../../server/policies/policy-digests.ts";
+import { AcceptedPolicies } from "../../server/inventory/policies/accepted-policies.ts";
+import { type PolicyDigests, differingSettings } from "../../server/inventory/policies/policy-digests.ts";
 import type { RoleContext } from "../roles/role-context.ts";
 import type { Term } from "./become-leader.ts";
 import { policiesDiffer } from "./role-metrics.ts";

@@ -3,7 +3,7 @@ import { toApplicationFailure } from "../../activities/to-application-failure.ts
 import type { Resolution, StepResult } from "../../contract/activities/transaction.ts";
 import { FailureType } from "../../contract/failure.ts";
 import { ThreadEnded } from "../../runtime/threads/thread.ts";
-import { RefusedError } from "../../server/refused-error.ts";
+import { RefusedError } from "../../server/base/refused-error.ts";
 import type { Call } from "./activity-thread.ts";
 
 const BRIEF = "thread lost";

@@ -8,7 +8,7 @@ import type { SessionServices } from "../device-session.ts";
 import { CredentialsError } from "../../../runtime/secrets/credentials.ts";
 import type { ServerClient } from "../../../runtime/api/server-client.ts";
 import { type ReadDocument, canonicalText } from "../../../graph/documents/typed-documents.ts";
-import { RefusedError } from "../../../server/refused-error.ts";
+import { RefusedError } from "../../../server/base/refused-error.ts";
 import { type DeviceDocuments, announcementDigest } from "../device-documents.ts";
 import { type DiscoveredModules, discoverModules } from "./discover-modules.ts";
 import { discoveryReport, foundCommitClass } from "./discovery-report.ts";

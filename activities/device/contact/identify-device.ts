@@ -15,7 +15,7 @@ import { ProviderError, ProviderErrorCode } from "../../../providers/error.ts";
 import { type GivenProfiles, readProfiles } from "../../../graph/documents/device-knowledge.ts";
 import type { ReadDocument } from "../../../graph/documents/typed-documents.ts";
 import { type SessionServices, withDevice, withOverrides } from "../device-session.ts";
-import { profileOf } from "../../../server/devices/behaviour/profile-of.ts";
+import { profileOf } from "../../../server/base/profile-of.ts";
 import { readModuleFolder } from "./module-folder.ts";
 import { isProtocolModule } from "./resolve-modules.ts";
 import { endpointCandidates, firstAnswering } from "./select-provider.ts";

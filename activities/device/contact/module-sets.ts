@@ -8,7 +8,7 @@ import { outlineModule } from "../../../model/module-outline.ts";
 import type { Schema } from "../../../model/schema.ts";
 import type { AdvertisedModule } from "../../../providers/capability.ts";
 import { type ReadDocument, loadModuleSet, readFormat } from "../../../graph/documents/typed-documents.ts";
-import { RefusedError } from "../../../server/refused-error.ts";
+import { RefusedError } from "../../../server/base/refused-error.ts";
 import { bestFile, isWanted } from "./module-folder.ts";
 import {
   type ModuleSources,

@@ -5,7 +5,7 @@ import { type ScopeReport, scopeReport } from "../../../plan/device/scope/scope-
 import { capabilityMissing } from "../../../providers/capability.ts";
 import { isProviderError } from "../../../providers/error.ts";
 import { canReadConfig } from "../../../providers/read.ts";
-import { RefusedError } from "../../../server/refused-error.ts";
+import { RefusedError } from "../../../server/base/refused-error.ts";
 import { toApplicationFailure } from "../../to-application-failure.ts";
 import { discoveryReport, foundCommitClass } from "./discovery-report.ts";
 import type { IdentifiedDevice } from "./identify-device.ts";

@@ -6,7 +6,7 @@ import type { ModuleSelection } from "../../../contract/module-documents.ts";
 import { compareText } from "../../../model/compare-text.ts";
 import { type ModuleOutline, outlineModule } from "../../../model/module-outline.ts";
 import type { AdvertisedModule, FetchModule, ModuleName } from "../../../providers/capability.ts";
-import { RefusedError } from "../../../server/refused-error.ts";
+import { RefusedError } from "../../../server/base/refused-error.ts";
 import { type FolderFile, type WantedModule, bestFile, isWanted } from "./module-folder.ts";
 
 export interface ModuleSources {

@@ -7,7 +7,7 @@ import { ProviderErrorCode, isProviderError } from "../../../providers/error.ts"
 import type { ProviderRegistry } from "../../../providers/registry.ts";
 import { CredentialsError } from "../../../runtime/secrets/credentials.ts";
 import type { GivenProfiles } from "../../../graph/documents/device-knowledge.ts";
-import { RefusedError } from "../../../server/refused-error.ts";
+import { RefusedError } from "../../../server/base/refused-error.ts";
 
 type Transport = Endpoint["kind"];
 

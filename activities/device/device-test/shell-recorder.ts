@@ -7,7 +7,7 @@ import {
   publicRows,
   redactedSession,
 } from "../../../plan/device-test/transcript.ts";
-import type { SectionBase } from "../../../server/transactions/section-base.ts";
+import type { SectionBase } from "../../../server/inventory/transactions/section-base.ts";
 import type { DeviceDocuments } from "../device-documents.ts";
 
 export class ShellRecorder {

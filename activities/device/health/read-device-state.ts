@@ -3,7 +3,7 @@ import type { DeviceReference } from "../../../contract/device-reference.ts";
 import type { StateDocument, StateQuery } from "../../../contract/workflows/state.ts";
 import { MONITORED_KINDS } from "../../../plan/documents/monitored-kinds.ts";
 import { type DeviceState, devicePath, statusReader } from "../../../analysis/health/device-state.ts";
-import { RefusedError } from "../../../server/refused-error.ts";
+import { RefusedError } from "../../../server/base/refused-error.ts";
 import { type DeviceDocuments, refuseOtherModules } from "../device-documents.ts";
 import { type SessionServices, withDevice } from "../device-session.ts";
 import { stateOf } from "./state-of.ts";

@@ -3,7 +3,7 @@ import { timingRefusal } from "../../../plan/documents/health-check.ts";
 import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import type { Operation } from "../../../plan/operation.ts";
 import { type PlannedChange, planChecks, unsupported } from "../../../analysis/health/plan-checks.ts";
-import { RefusedError } from "../../../server/refused-error.ts";
+import { RefusedError } from "../../../server/base/refused-error.ts";
 import { deletedPrefixes } from "../../../analysis/health/deleted-prefixes.ts";
 import { countsOnlyMark, planState } from "../../../analysis/health/plan-state.ts";
 import { hasTables } from "./read-tables.ts";

@@ -4,11 +4,11 @@ import { isPartlyRolledBack } from "../../../plan/apply/judge-outcome.ts";
 import type { FinalVerdict } from "../../../plan/apply/verdict.ts";
 import { isLesson } from "../../../plan/device/device-memory.ts";
 import type { ProviderError } from "../../../providers/error.ts";
-import { learnedFromWrite } from "../../../server/devices/behaviour/learned-behaviour.ts";
+import { learnedFromWrite } from "../../../server/inventory/devices/behaviour/learned-behaviour.ts";
 import {
   unconfirmedSecretsText,
   withoutAcknowledgement,
-} from "../../../server/devices/behaviour/unconfirmed-secrets.ts";
+} from "../../../server/inventory/devices/behaviour/unconfirmed-secrets.ts";
 import { foreignEdits } from "./candidate.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { verdictOn } from "./evidence.ts";

@@ -32,7 +32,7 @@ import { loadTree } from "../../../graph/documents/content-trees.ts";
 import { readObservation } from "../../../graph/documents/typed-documents.ts";
 import type { DeviceDocuments } from "../device-documents.ts";
 import { type Revealer, revealer } from "../reveal-secrets.ts";
-import type { SectionBase } from "../../../server/transactions/section-base.ts";
+import type { SectionBase } from "../../../server/inventory/transactions/section-base.ts";
 import { freshAnswer } from "./fresh-answer.ts";
 import { liveTree, storedContent } from "./live-tree.ts";
 import { type Identify, withIdentities } from "../../../codec/cli/line-identity.ts";

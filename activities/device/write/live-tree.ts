@@ -2,7 +2,7 @@
 import type { DeviceReference } from "../../../contract/device-reference.ts";
 import type { Children, DataTree } from "../../../model/tree.ts";
 import { isSameTree } from "../../../plan/apply/same-tree.ts";
-import type { SectionBase } from "../../../server/transactions/section-base.ts";
+import type { SectionBase } from "../../../server/inventory/transactions/section-base.ts";
 import type { DeviceDocuments } from "../device-documents.ts";
 
 interface Fingerprinted {

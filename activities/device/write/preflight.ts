@@ -3,7 +3,7 @@ import { changesSince, rebased } from "../../../plan/apply/verify-change.ts";
 import { unmanagedStaleness } from "../../../plan/device/scope/unmanaged-guard.ts";
 import { COMMIT_CLASSES, isSequenceApproved } from "../../../plan/device/write-sequence.ts";
 import { type Change, commitClassOf, isOtherCommandsError } from "../../../providers/write.ts";
-import { staleReasons } from "../../../server/plans/staleness/device-changes.ts";
+import { staleReasons } from "../../../server/delivery/plans/staleness/device-changes.ts";
 import { refuseOtherModules } from "../device-documents.ts";
 import { checkStaged, discardOwn, discardingOnError, foreignEdits, stage } from "./candidate.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";

@@ -2,7 +2,7 @@
 import type { Resolution, StepResult } from "../../../contract/activities/transaction.ts";
 import { cutText } from "../../../contract/temporal/cut-outcomes.ts";
 import { ProviderErrorCode, isProviderError } from "../../../providers/error.ts";
-import { MESSAGE_CHARACTERS, refusedDeletes } from "../../../server/devices/behaviour/learned-behaviour.ts";
+import { MESSAGE_CHARACTERS, refusedDeletes } from "../../../server/inventory/devices/behaviour/learned-behaviour.ts";
 import { confirmDevice } from "./confirm-device.ts";
 import { type AttemptRequest, DeviceAttempt, FencedError, type WriteServices, errorText } from "./device-attempt.ts";
 import { finish } from "./outcome.ts";

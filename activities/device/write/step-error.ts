@@ -4,7 +4,7 @@ import { FailureType } from "../../../contract/failure.ts";
 import { type ProviderError, ProviderErrorCode, isProviderError } from "../../../providers/error.ts";
 import { CredentialsError } from "../../../runtime/secrets/credentials.ts";
 import { ServerError } from "../../../runtime/api/server-client.ts";
-import { RefusedError } from "../../../server/refused-error.ts";
+import { RefusedError } from "../../../server/base/refused-error.ts";
 import { FencedError, type DeviceAttempt } from "./device-attempt.ts";
 import type { ReasonCode, ReasonFacts } from "../../../plan/review/reason.ts";
 

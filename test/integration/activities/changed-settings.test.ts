@@ -3,10 +3,10 @@ import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest"
 import { knowledgeDocument } from "../../../graph/documents/device-knowledge.ts";
 import { emptyTree } from "../../../model/tree.ts";
 import { noQuirks } from "../../../plan/device/device-quirks.ts";
-import { impactStaleness } from "../../../server/plans/staleness/raised-impact.ts";
-import { unusableRules } from "../../../server/policies/unusable-validation-rules.ts";
-import { serverContext } from "../../../server/server-context.ts";
-import { checkBase } from "../../../server/transactions/check-base.ts";
+import { impactStaleness } from "../../../server/delivery/plans/staleness/raised-impact.ts";
+import { unusableRules } from "../../../server/inventory/policies/unusable-validation-rules.ts";
+import { serverContext } from "../../../server/inventory/server-context.ts";
+import { checkBase } from "../../../server/delivery/transactions/check-base.ts";
 import { jsonTree } from "../../support/json-tree.ts";
 import { DEVICE, PlanningLab } from "../../support/planning-lab.ts";
 

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from "vitest";
 import { StoreError } from "../../../graph/store-error.ts";
 import { emptyTree } from "../../../model/tree.ts";
-import { notChecked } from "../../../server/plans/known-blockers.ts";
-import { serverContext } from "../../../server/server-context.ts";
-import { checkBase } from "../../../server/transactions/check-base.ts";
+import { notChecked } from "../../../server/delivery/plans/known-blockers.ts";
+import { serverContext } from "../../../server/inventory/server-context.ts";
+import { checkBase } from "../../../server/delivery/transactions/check-base.ts";
 import { DEVICE, PlanningLab } from "../../support/planning-lab.ts";
 
 const MODULE = `module box { namespace "urn:box"; prefix b; container box { leaf size { type uint8; must ". < 10"; } } }`;

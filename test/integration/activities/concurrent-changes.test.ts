@@ -1,12 +1,12 @@
 /** What is read for a change while something else is committed: it is judged again, or stale. */
 import { MockActivityEnvironment } from "@temporalio/testing";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { compilePut } from "../../../server/changes/put.ts";
+import { compilePut } from "../../../server/delivery/changes/put.ts";
 import { createGraphActivities } from "../../../activities/control/graph-activities.ts";
 import type { GraphActivities } from "../../../contract/activities.ts";
 import type { ObservationDocument } from "../../../contract/documents.ts";
 import { renderGoal } from "../../../codec/device-goal.ts";
-import { desiredTree } from "../../../server/plans/staleness/changed-goals.ts";
+import { desiredTree } from "../../../server/delivery/plans/staleness/changed-goals.ts";
 import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
 import { contentText } from "../../../graph/documents/content-trees.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
@@ -15,8 +15,8 @@ import { checkBasis } from "../../../services/ownership/basis.ts";
 import type { ServiceLink } from "../../../services/desired-state.ts";
 import { importDevice, labSchema, labTree } from "../../support/api-lab.ts";
 import { PLAN_DOCUMENTS, body, commit, planRecord, testFolder, writesOf } from "../../support/graph-bodies.ts";
-import { serverContext } from "../../../server/server-context.ts";
-import { Caches } from "../../../server/caches.ts";
+import { serverContext } from "../../../server/inventory/server-context.ts";
+import { Caches } from "../../../server/base/caches.ts";
 import { STANDARD_KNOWLEDGE } from "../../support/standard-knowledge.ts";
 
 const HOSTNAME = "/lab:system/hostname";

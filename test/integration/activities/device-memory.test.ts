@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { restoreBackup } from "../../../graph/backup/restore-backup.ts";
-import { readMemory, recordBehaviour } from "../../../server/devices/behaviour/stored-behaviour.ts";
+import { readMemory, recordBehaviour } from "../../../server/inventory/devices/behaviour/stored-behaviour.ts";
 import { realFiles } from "../../../graph/disk/files.ts";
 import { openStore } from "../../../graph/store.ts";
 import type { Lesson } from "../../../plan/device/device-memory.ts";

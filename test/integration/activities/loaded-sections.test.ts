@@ -3,7 +3,7 @@ import { LoadedSections } from "../../../activities/device/loaded-sections.ts";
 import { forgetTrees } from "../../../graph/documents/content-trees.ts";
 import { SchemaCache } from "../../../graph/documents/typed-documents.ts";
 import { emptyTree } from "../../../model/tree.ts";
-import { loadSectionBase } from "../../../server/transactions/section-base.ts";
+import { loadSectionBase } from "../../../server/inventory/transactions/section-base.ts";
 import { PlanningLab } from "../../support/planning-lab.ts";
 
 const MODULE = `module box { namespace "urn:box"; prefix b; container box { leaf size { type uint8; } } }`;

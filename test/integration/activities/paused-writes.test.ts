@@ -19,7 +19,7 @@ import {
   testFolder,
   writesOf,
 } from "../../support/graph-bodies.ts";
-import { serverContext } from "../../../server/server-context.ts";
+import { serverContext } from "../../../server/inventory/server-context.ts";
 import { labSchema } from "../../support/api-lab.ts";
 import { STANDARD_KNOWLEDGE } from "../../support/standard-knowledge.ts";
 

@@ -13,7 +13,7 @@ import { parseHeaderDocument } from "../../../plan/documents/read-document.ts";
 import { ProviderRegistry } from "../../../providers/registry.ts";
 import { deviceRecord, testFolder } from "../../support/graph-bodies.ts";
 import { valueOf } from "../../support/results.ts";
-import { serverContext } from "../../../server/server-context.ts";
+import { serverContext } from "../../../server/inventory/server-context.ts";
 
 const policy = valueOf(
   readApprovalPolicy(

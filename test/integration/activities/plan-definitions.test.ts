@@ -2,9 +2,9 @@
 import { expect, onTestFinished, test } from "vitest";
 import { dataFromJsonText } from "../../../codec/json/data-from-json.ts";
 import { defaultTitle } from "../../../plan/review/plan-title.ts";
-import { compileRemoveDefinition } from "../../../server/changes/removal.ts";
-import type { CompileContext } from "../../../server/changes/compile-context.ts";
-import { getDefinition, listDefinitions } from "../../../server/services/definitions.ts";
+import { compileRemoveDefinition } from "../../../server/delivery/changes/removal.ts";
+import type { CompileContext } from "../../../server/inventory/compile-context.ts";
+import { getDefinition, listDefinitions } from "../../../server/intent/services/definitions.ts";
 import { planText } from "../../support/plan-text.ts";
 import { type PlanWish, PlanningLab } from "../../support/planning-lab.ts";
 import { valueOf } from "../../support/results.ts";

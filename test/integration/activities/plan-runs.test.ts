@@ -1,8 +1,8 @@
 /** The runs of a plan, derived from the records of a real store. */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { runLines } from "../../../client/cli/plans/run-lines.ts";
-import { Caches } from "../../../server/caches.ts";
-import { planRuns } from "../../../server/plans/plan-runs.ts";
+import { Caches } from "../../../server/base/caches.ts";
+import { planRuns } from "../../../server/delivery/plans/plan-runs.ts";
 import { dayStart, openAged, testClock } from "../../support/graph-aged-store.ts";
 import { PLAN_DOCUMENTS, planRecord, testFolder } from "../../support/graph-bodies.ts";
 

@@ -1,5 +1,9 @@
 import { expect, onTestFinished, test } from "vitest";
-import { includableServices, narrowOptions, originalOptions } from "../../../server/changes/resources/retry-options.ts";
+import {
+  includableServices,
+  narrowOptions,
+  originalOptions,
+} from "../../../server/delivery/changes/resources/retry-options.ts";
 import { openStore } from "../../../graph/store.ts";
 import { PLAN_DOCUMENTS, body, commit, planRecord, testFolder } from "../../support/graph-bodies.ts";
 

@@ -15,9 +15,9 @@ import { openSecretBox } from "../../../runtime/secrets/secrets.ts";
 import { startSimulator } from "../../../simulator/simulator.ts";
 import { createRegistry } from "../../../worker/providers.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
-import { serverContext } from "../../../server/server-context.ts";
-import { CredentialGuard } from "../../../server/credentials/credential-guard.ts";
-import { loginService } from "../../../server/workers/worker-service.ts";
+import { serverContext } from "../../../server/inventory/server-context.ts";
+import { CredentialGuard } from "../../../server/inventory/credentials/credential-guard.ts";
+import { loginService } from "../../../server/operations/workers/worker-service.ts";
 
 const DEVICE = "d-00000001";
 const MODULE = `module m { namespace "urn:m"; prefix m;

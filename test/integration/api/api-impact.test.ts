@@ -1,7 +1,7 @@
 /** `tenure impact` against the API and a real store. */
 import { expect, test } from "vitest";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
-import { recordScope } from "../../../server/devices/import/device-scope.ts";
+import { recordScope } from "../../../server/inventory/devices/import/device-scope.ts";
 import { importDevice, putMtuService } from "../../support/api-lab.ts";
 import { openTestApi } from "../../support/api-server.ts";
 import { deviceRecord } from "../../support/graph-bodies.ts";

@@ -2,11 +2,11 @@
 import { expect, test } from "vitest";
 import type { SubmissionDocument } from "../../../contract/documents.ts";
 import { formatDiagnostic } from "../../../model/diagnostic.ts";
-import type { CompileContext } from "../../../server/changes/compile-context.ts";
-import { compilePut } from "../../../server/changes/put.ts";
-import { compileRemove, compileRemoveDefinition } from "../../../server/changes/removal.ts";
-import { compileRollback } from "../../../server/changes/rollback.ts";
-import { RefusedError } from "../../../server/refused-error.ts";
+import type { CompileContext } from "../../../server/inventory/compile-context.ts";
+import { compilePut } from "../../../server/delivery/changes/put.ts";
+import { compileRemove, compileRemoveDefinition } from "../../../server/delivery/changes/removal.ts";
+import { compileRollback } from "../../../server/delivery/changes/rollback.ts";
+import { RefusedError } from "../../../server/base/refused-error.ts";
 import type { RevisionBody } from "../../../services/desired-state.ts";
 import { checkBasis } from "../../../services/ownership/basis.ts";
 import { importDevice, labSchema } from "../../support/api-lab.ts";
@@ -16,7 +16,7 @@ import { SMALL_MODULES } from "../../../bench/plan/small-modules.ts";
 import type { Schema } from "../../../model/schema.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { valueOf } from "../../support/results.ts";
-import { Caches } from "../../../server/caches.ts";
+import { Caches } from "../../../server/base/caches.ts";
 
 async function openLab(schema: Schema = labSchema) {
   const api = await openTestApi();

@@ -7,20 +7,20 @@ import type { RevisionCause } from "../../../contract/activities/transaction.ts"
 import type { ComplianceReport } from "../../../contract/api/compliance/views.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { createLogger } from "../../../runtime/logging.ts";
-import { ComplianceChecks } from "../../../server/compliance/compliance-checks.ts";
-import { addComplianceMetrics } from "../../../server/compliance/compliance-metrics.ts";
-import { complianceReport } from "../../../server/compliance/compliance-report.ts";
-import { ViolationLog } from "../../../server/compliance/violation-log.ts";
-import { watchCompliance } from "../../../server/compliance/watch-compliance.ts";
-import { serverContext } from "../../../server/server-context.ts";
-import { startWebhooks } from "../../../server/webhooks/start-webhooks.ts";
+import { ComplianceChecks } from "../../../server/intent/compliance/compliance-checks.ts";
+import { addComplianceMetrics } from "../../../server/intent/compliance/compliance-metrics.ts";
+import { complianceReport } from "../../../server/intent/compliance/compliance-report.ts";
+import { ViolationLog } from "../../../server/intent/compliance/violation-log.ts";
+import { watchCompliance } from "../../../server/intent/compliance/watch-compliance.ts";
+import { serverContext } from "../../../server/inventory/server-context.ts";
+import { startWebhooks } from "../../../server/integrations/webhooks/start-webhooks.ts";
 import { createRegistry } from "../../../worker/providers.ts";
 import { MTU_PATH, importDevice, labTree, putMtuService } from "../../support/api-lab.ts";
 import { openTestApi } from "../../support/api-server.ts";
 import { baselinesFrom } from "../../support/baselines.ts";
 import { body, deviceRecord, planRecord, testFolder, writesOf } from "../../support/graph-bodies.ts";
 import { startReceiver } from "../../support/identity/webhook-receiver.ts";
-import { Tasks } from "../../../server/tasks.ts";
+import { Tasks } from "../../../server/base/tasks.ts";
 
 const MTU = { name: "mtu", path: "/lab:ports/port", condition: "value.mtu == 1500" };
 const port = (mtu: number, speed = "1") => ({ "lab:ports": { port: [{ name: "a/1", mtu, speed }] } });

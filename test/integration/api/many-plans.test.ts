@@ -1,8 +1,8 @@
 import { expect, test, vi } from "vitest";
 import { StoreError } from "../../../graph/store-error.ts";
-import { currentPlans } from "../../../server/origins/origin-plans.ts";
-import { plansBy } from "../../../server/plans/groups/plans-by.ts";
-import { planContents } from "../../../server/plans/stored-plan.ts";
+import { currentPlans } from "../../../server/integrations/origins/origin-plans.ts";
+import { plansBy } from "../../../server/base/stored/groups/plans-by.ts";
+import { planContents } from "../../../server/base/stored/stored-plan.ts";
 import { importDevice, putPlan } from "../../support/api-lab.ts";
 import { type TestApi, openTestApi } from "../../support/api-server.ts";
 import { runInProcess } from "../../support/run-cli.ts";

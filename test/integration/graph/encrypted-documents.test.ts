@@ -8,8 +8,8 @@ import { openDocumentStore } from "../../../graph/documents/document-store.ts";
 import { openRetention } from "../../../graph/history/retention.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
 import { openSecretBox } from "../../../runtime/secrets/secrets.ts";
-import { requiredIds } from "../../../server/secrets/required-keys.ts";
-import { rotateKey } from "../../../server/secrets/rotate-key.ts";
+import { requiredIds } from "../../../server/inventory/secrets/required-keys.ts";
+import { rotateKey } from "../../../server/inventory/secrets/rotate-key.ts";
 
 const TEXT = "a password";
 let folder: string;

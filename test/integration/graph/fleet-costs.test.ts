@@ -1,9 +1,9 @@
 /** The shortcuts that keep the cost per device constant, and that they change no result. */
 import { MockActivityEnvironment } from "@temporalio/testing";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { compilePut } from "../../../server/changes/put.ts";
-import { type ServerContext, serverContext } from "../../../server/server-context.ts";
-import { observationSteps } from "../../../server/devices/import/observations.ts";
+import { compilePut } from "../../../server/delivery/changes/put.ts";
+import { type ServerContext, serverContext } from "../../../server/inventory/server-context.ts";
+import { observationSteps } from "../../../server/operations/devices/observations.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { contentText } from "../../../graph/documents/content-trees.ts";
 import type { ConditionEntry } from "../../../graph/journal/record.ts";

@@ -15,7 +15,7 @@ import { createRegistry } from "../../../worker/providers.ts";
 import { PLAN_DOCUMENTS, deviceRecord, importBody, planRecord, testFolder } from "../../support/graph-bodies.ts";
 import { journalRecords } from "../../support/journal-records.ts";
 import { transactionRecord } from "../../support/transaction-record.ts";
-import { serverContext } from "../../../server/server-context.ts";
+import { serverContext } from "../../../server/inventory/server-context.ts";
 
 const MODULE = `module test-net {
   yang-version 1.1;

@@ -7,7 +7,7 @@ import { toApplicationFailure } from "../../../activities/to-application-failure
 import { type FileOperations, realFiles } from "../../../graph/disk/files.ts";
 import { DAY_MS } from "../../../graph/documents/retained-files.ts";
 import { type GraphStore, type StoreOptions, openStore } from "../../../graph/store.ts";
-import { askFence } from "../../../server/transactions/fence.ts";
+import { askFence } from "../../../server/delivery/transactions/fence.ts";
 import { baselinesFrom } from "../../support/baselines.ts";
 import { ageDocuments, dayStart, fillAged, testClock } from "../../support/graph-aged-store.ts";
 import { commit, deviceRecord, importBody, planRecord, testFolder } from "../../support/graph-bodies.ts";

@@ -20,7 +20,7 @@ import {
   putMtuService,
 } from "../../support/api-lab.ts";
 import { testFolder, wholeState } from "../../support/graph-bodies.ts";
-import { serverContext } from "../../../server/server-context.ts";
+import { serverContext } from "../../../server/inventory/server-context.ts";
 
 const DEVICE = "d-1";
 type Imported = Extract<ImportOutcome, { readonly kind: "imported" }>;

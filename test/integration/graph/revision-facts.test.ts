@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from "vitest";
-import { revisionFacts } from "../../../server/history/revision-facts.ts";
+import { revisionFacts } from "../../../server/intent/history/revision-facts.ts";
 import { openStore } from "../../support/postgres/either-store.ts";
 import { commit, deviceRecord, importBody, testFolder } from "../../support/graph-bodies.ts";
 

@@ -1,9 +1,9 @@
 /** From "back to N" to a proposal, on a real store: what is read for it, and what becomes of devices that came and went. */
 import { rmSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
-import { type CompiledSubmission, type CompileContext } from "../../../server/changes/compile-context.ts";
-import { compileRollback } from "../../../server/changes/rollback.ts";
-import { RefusedError } from "../../../server/refused-error.ts";
+import { type CompiledSubmission, type CompileContext } from "../../../server/inventory/compile-context.ts";
+import { compileRollback } from "../../../server/delivery/changes/rollback.ts";
+import { RefusedError } from "../../../server/base/refused-error.ts";
 import { SchemaCache } from "../../../graph/documents/typed-documents.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
 import { isStoreError } from "../../../graph/store-error.ts";
@@ -12,7 +12,7 @@ import type { ModuleSetDocument } from "../../../contract/module-documents.ts";
 import { checkBasis } from "../../../services/ownership/basis.ts";
 import { BEFORE, LAB_MODULE, MTU_PATH, importDevice, putMtuService } from "../../support/api-lab.ts";
 import { body, commit, testFolder, writesOf } from "../../support/graph-bodies.ts";
-import { Caches } from "../../../server/caches.ts";
+import { Caches } from "../../../server/base/caches.ts";
 
 const R1 = { id: "d-aaaaaaaa", name: "r1" };
 const R2 = { id: "d-bbbbbbbb", name: "r2" };

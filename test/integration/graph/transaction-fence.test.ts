@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from "vitest";
-import { serverContext } from "../../../server/server-context.ts";
-import { adoptLegacyTransaction, beginTransaction } from "../../../server/transactions/open-transaction.ts";
+import { serverContext } from "../../../server/inventory/server-context.ts";
+import { adoptLegacyTransaction, beginTransaction } from "../../../server/delivery/transactions/open-transaction.ts";
 import type { DeviceProgress, WriteKind } from "../../../contract/transaction-record.ts";
 import { type GraphStore, openStore } from "../../support/postgres/either-store.ts";
-import { askFence } from "../../../server/transactions/fence.ts";
+import { askFence } from "../../../server/delivery/transactions/fence.ts";
 import { createRegistry } from "../../../worker/providers.ts";
 import { PLAN_DOCUMENTS, deviceRecord, planRecord, testFolder } from "../../support/graph-bodies.ts";
 import { transactionRecord } from "../../support/transaction-record.ts";

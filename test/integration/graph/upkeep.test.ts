@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { verifyBackup } from "../../../graph/backup/verify-backup.ts";
 import { realFiles } from "../../../graph/disk/files.ts";
-import { upkeepSchema } from "../../../server/upkeep/settings.ts";
-import { UpkeepService } from "../../../server/upkeep/upkeep-service.ts";
+import { upkeepSchema } from "../../../server/operations/upkeep/settings.ts";
+import { UpkeepService } from "../../../server/operations/upkeep/upkeep-service.ts";
 import { dayStart, fillAged, openAged, testClock } from "../../support/graph-aged-store.ts";
 import { planRecord, testFolder } from "../../support/graph-bodies.ts";
 

@@ -1,6 +1,6 @@
 /** An approval counts while its approver could give it. */
 import { expect, test } from "vitest";
-import { lapsedApprovals } from "../../../server/plans/decisions/approver-standing.ts";
+import { lapsedApprovals } from "../../../server/delivery/plans/decisions/approver-standing.ts";
 import { planRecord } from "../../support/graph-bodies.ts";
 
 const ANN = { kind: "approval", approver: "ann", groups: ["core"], credential: { kind: "token", id: "t-1" } };

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { onePersonPolicy } from "../../../plan/approval/approval-policy.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
-import { checkApproval } from "../../../server/plans/decisions/approval-rules.ts";
+import { checkApproval } from "../../../server/delivery/plans/decisions/approval-rules.ts";
 import { planRecord } from "../../support/graph-bodies.ts";
 import { mtuDefinition, openScopedLab, scopedService } from "../../support/identity/scoped-lab.ts";
 

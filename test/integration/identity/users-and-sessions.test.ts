@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, test, vi } from "vitest";
-import { secretKeepers } from "../../../server/services/service-secrets.ts";
+import { secretKeepers } from "../../../server/intent/services/service-secrets.ts";
 import { remoteOrigins } from "../../../client/remote/server-access.ts";
 import { openTestApi } from "../../support/api-server.ts";
 import { testFolder } from "../../support/graph-bodies.ts";

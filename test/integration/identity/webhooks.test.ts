@@ -1,11 +1,11 @@
 import { expect, onTestFinished, test } from "vitest";
-import { type RunningWebhooks, startWebhooks } from "../../../server/webhooks/start-webhooks.ts";
+import { type RunningWebhooks, startWebhooks } from "../../../server/integrations/webhooks/start-webhooks.ts";
 import { createLogger } from "../../../runtime/logging.ts";
 import { openTestApi } from "../../support/api-server.ts";
 import { eventually } from "../../support/eventually.ts";
 import { planRecord } from "../../support/graph-bodies.ts";
 import { startReceiver } from "../../support/identity/webhook-receiver.ts";
-import { Tasks } from "../../../server/tasks.ts";
+import { Tasks } from "../../../server/base/tasks.ts";
 
 async function openLab() {
   const webhooks: unknown[] = [];

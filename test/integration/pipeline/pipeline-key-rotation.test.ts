@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { RotationReport } from "../../../server/secrets/rotate-key.ts";
+import type { RotationReport } from "../../../server/inventory/secrets/rotate-key.ts";
 import type { PlanDetail, PlanSummary } from "../../../contract/api/plans/views.ts";
 import { packageRoot } from "../../../runtime/package-root.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";

@@ -10,7 +10,7 @@ import { type Database, connectDatabase, isUnanswered, sqlStateOf } from "../../
 import { tryLead } from "../../../graph/backend/postgres/leadership.ts";
 import { storedFiles } from "../../../graph/backend/postgres/stored-files.ts";
 import { prepareTables } from "../../../graph/backend/postgres/tables.ts";
-import { replicaAlerts } from "../../../server/system/replica-alerts.ts";
+import { replicaAlerts } from "../../../server/operations/system/replica-alerts.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 import { lacksPgBouncer, startPgBouncer } from "../../support/postgres/pgbouncer.ts";
 import {

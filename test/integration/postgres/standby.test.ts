@@ -1,13 +1,13 @@
 import { readdir } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
-import { RefusedError } from "../../../server/refused-error.ts";
+import { RefusedError } from "../../../server/base/refused-error.ts";
 import { openBackend } from "../../../graph/backend/open-backend.ts";
 import { followJournal } from "../../../graph/follow/follow-journal.ts";
 import { markKnownLoss } from "../../../graph/losses/graph-ahead.ts";
 import type { GraphEvent } from "../../../graph/start/graph-database.ts";
 import { openStore } from "../../../graph/store.ts";
 import { dataPaths } from "../../../runtime/paths.ts";
-import { askFence } from "../../../server/transactions/fence.ts";
+import { askFence } from "../../../server/delivery/transactions/fence.ts";
 import { confirmedActivities } from "../../../worker/standby/confirmed-activities.ts";
 import { eventually } from "../../support/eventually.ts";
 import { dayStart, fillAged, tellsFrom, testClock } from "../../support/graph-aged-store.ts";

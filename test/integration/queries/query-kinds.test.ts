@@ -1,8 +1,8 @@
 import { expect, test, vi } from "vitest";
 import { fleetQuery } from "../../../contract/api/queries/requests.ts";
-import { recordScope } from "../../../server/devices/import/device-scope.ts";
-import { queryPages } from "../../../server/queries/query-pages.ts";
-import { serverContext } from "../../../server/server-context.ts";
+import { recordScope } from "../../../server/inventory/devices/import/device-scope.ts";
+import { queryPages } from "../../../server/intent/queries/query-pages.ts";
+import { serverContext } from "../../../server/inventory/server-context.ts";
 import { KINDS } from "../../../resources/families.ts";
 import { conditionMistake } from "../../../analysis/query/check-condition.ts";
 import { specShape } from "../../../analysis/query/value-shape.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { SearchResult } from "../../../contract/api/queries/views.ts";
-import { recordScope } from "../../../server/devices/import/device-scope.ts";
-import { search } from "../../../server/queries/search.ts";
-import { serverContext } from "../../../server/server-context.ts";
+import { recordScope } from "../../../server/inventory/devices/import/device-scope.ts";
+import { search } from "../../../server/intent/queries/search.ts";
+import { serverContext } from "../../../server/inventory/server-context.ts";
 import { createRegistry } from "../../../worker/providers.ts";
 import { importDevice, putMtuService } from "../../support/api-lab.ts";
 import { type TestApi, openTestApi } from "../../support/api-server.ts";

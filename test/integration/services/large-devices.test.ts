@@ -2,11 +2,11 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { GraphStore } from "../../../graph/store.ts";
 import { itemsOf } from "../../../codec/items.ts";
-import { compilePut } from "../../../server/changes/put.ts";
-import { compileRemove } from "../../../server/changes/removal.ts";
-import { compileRollback } from "../../../server/changes/rollback.ts";
-import { isDesired } from "../../../server/devices/import/imported-changes.ts";
-import { serverContext } from "../../../server/server-context.ts";
+import { compilePut } from "../../../server/delivery/changes/put.ts";
+import { compileRemove } from "../../../server/delivery/changes/removal.ts";
+import { compileRollback } from "../../../server/delivery/changes/rollback.ts";
+import { isDesired } from "../../../server/inventory/devices/import/imported-changes.ts";
+import { serverContext } from "../../../server/inventory/server-context.ts";
 import { MIN_PACKED_NODES, PackedItems } from "../../../codec/packed-items.ts";
 import { createRegistry } from "../../../worker/providers.ts";
 import { importDevice, labTree } from "../../support/api-lab.ts";

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from "vitest";
-import { recordCondition } from "../../../server/devices/record-condition.ts";
+import { recordCondition } from "../../../server/inventory/devices/record-condition.ts";
 import { ServiceLab } from "../../support/service-lab.ts";
 
 const FILES = `kind: definition

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import type { CompiledProposal } from "../../../contract/activities/plan.ts";
 import { FailureType } from "../../../contract/failure.ts";
 import type { Submission } from "../../../contract/workflows.ts";
-import { recordMatch } from "../../../server/devices/record-condition.ts";
+import { recordMatch } from "../../../server/inventory/devices/record-condition.ts";
 import { extentOfVersion, indexOf } from "../../../services/pools/extent.ts";
 import { holdingsOf } from "../../../services/pools/holdings.ts";
 import { planRecord } from "../../support/graph-bodies.ts";

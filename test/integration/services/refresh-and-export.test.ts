@@ -5,7 +5,7 @@ import { Registry } from "prom-client";
 import { beforeEach, describe, expect, test } from "vitest";
 import { readServiceFiles } from "../../../client/cli/services/service-files.ts";
 import type { SubmissionDocument } from "../../../contract/documents.ts";
-import { addStoreMetrics } from "../../../server/system/store-metrics.ts";
+import { addStoreMetrics } from "../../../server/operations/system/store-metrics.ts";
 import { type TestApi, openTestApi } from "../../support/api-server.ts";
 import { body, commit, testFolder } from "../../support/graph-bodies.ts";
 import { ServiceLab } from "../../support/service-lab.ts";

@@ -1,10 +1,10 @@
 /** Stacks, modes, cable paths and permissions, on the mock and, while `scripts/start-netbox` runs, on NetBox. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import type { Inventory } from "../../../server/sources/identify-devices.ts";
-import { readNetbox } from "../../../server/sources/netbox/read-netbox.ts";
-import { toSnapshot } from "../../../server/sources/netbox/to-snapshot.ts";
-import { sourcesSchema } from "../../../server/sources/settings.ts";
-import { type Snapshot, newlyHidden } from "../../../server/sources/snapshot.ts";
+import type { Inventory } from "../../../server/integrations/sources/identify-devices.ts";
+import { readNetbox } from "../../../server/integrations/sources/netbox/read-netbox.ts";
+import { toSnapshot } from "../../../server/integrations/sources/netbox/to-snapshot.ts";
+import { sourcesSchema } from "../../../server/integrations/sources/settings.ts";
+import { type Snapshot, newlyHidden } from "../../../server/integrations/sources/snapshot.ts";
 import { type Campus, newCampus } from "../../support/netbox/campus.ts";
 import { type NetboxLab, realNetbox, startNetboxLab } from "../../support/netbox/lab.ts";
 

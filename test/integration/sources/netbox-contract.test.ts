@@ -1,8 +1,8 @@
 /** Reading NetBox. The same tests run on the mock and, while `scripts/start-netbox` runs, on NetBox. */
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { readNetbox } from "../../../server/sources/netbox/read-netbox.ts";
-import { toSnapshot } from "../../../server/sources/netbox/to-snapshot.ts";
-import { type SourceSettings, sourcesSchema } from "../../../server/sources/settings.ts";
+import { readNetbox } from "../../../server/integrations/sources/netbox/read-netbox.ts";
+import { toSnapshot } from "../../../server/integrations/sources/netbox/to-snapshot.ts";
+import { type SourceSettings, sourcesSchema } from "../../../server/integrations/sources/settings.ts";
 import { type NetboxLab, realNetbox, startNetboxLab, unique } from "../../support/netbox/lab.ts";
 
 const SITE = unique("lab");

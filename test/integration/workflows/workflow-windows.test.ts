@@ -12,7 +12,7 @@ import { type ApproveArgs, Message, type MessageAnswer, type PlanProgress } from
 import { TaskQueue } from "../../../contract/temporal/task-queue.ts";
 import { DEFAULT_TIMING } from "../../../contract/workflows/transaction.ts";
 import { compileSite } from "../../../hosts/compile-site.ts";
-import { exportedGoal } from "../../../server/hosts/exported-goals.ts";
+import { exportedGoal } from "../../../server/operations/hosts/exported-goals.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
 import { ProviderRegistry } from "../../../providers/registry.ts";
 import { workflowBundlePath } from "../../../worker/build-workflow-bundle.ts";
@@ -21,7 +21,7 @@ import { valueOf } from "../../support/results.ts";
 import { changed } from "../../support/site-lab.ts";
 import { WorkflowEnvironment } from "../../support/workflow-environment.ts";
 import { admitAll } from "../../support/identity/admit-all.ts";
-import { serverContext } from "../../../server/server-context.ts";
+import { serverContext } from "../../../server/inventory/server-context.ts";
 
 const HOUR = 3_600_000;
 /** Counted on the real clock, so it must exceed all the time that the tests before the last one skip. */

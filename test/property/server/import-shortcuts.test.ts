@@ -4,7 +4,7 @@ import type { Item } from "../../../model/item.ts";
 import type { DataSchemaNode } from "../../../model/schema.ts";
 import { plainValue } from "../../../model/value.ts";
 import { redactRecord } from "../../../plan/device/secrets/redact-stored.ts";
-import { redactChanges } from "../../../server/devices/import/redact-changes.ts";
+import { redactChanges } from "../../../server/inventory/devices/import/redact-changes.ts";
 import { SHOWN_CHANGES, importReport } from "../../../services/ownership/import-report.ts";
 import { observeChange } from "../../../services/ownership/observe-change.ts";
 import { compileModules } from "../../support/compare/random-schema.ts";

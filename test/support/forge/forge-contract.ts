@@ -1,7 +1,7 @@
 /** The tests that every implementation of `Forge` passes. The lab's pages should hold two rows. */
 import { expect, test } from "vitest";
-import type { Forge } from "../../../server/forges/forge.ts";
-import { openForge } from "../../../server/forges/open-forge.ts";
+import type { Forge } from "../../../server/base/forges/forge.ts";
+import { openForge } from "../../../server/base/forges/open-forge.ts";
 import type { ForgeLab } from "./forge-lab.ts";
 
 const UNKNOWN = "0123456789abcdef0123456789abcdef01234567";

@@ -1,5 +1,5 @@
 /** A repository on a forge, and the things that its users do there. Real Gitea and the mocks implement it. */
-import type { RepositorySettings } from "../../../server/forges/settings.ts";
+import type { RepositorySettings } from "../../../server/base/forges/settings.ts";
 
 /** Each has the address LOGIN@example.net. The token in `settings` belongs to `tenure`. */
 export const LOGINS = ["tenure", "alice", "bob", "carol"] as const;

@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
-import { repositoriesSchema } from "../../../server/forges/settings.ts";
+import { repositoriesSchema } from "../../../server/base/forges/settings.ts";
 import { eventually } from "../eventually.ts";
 import { type ForgeLab, LOGINS, type Login, type Push } from "./forge-lab.ts";
 import type { Gitea } from "./gitea-server.ts";

@@ -2,7 +2,7 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { repositoriesSchema } from "../../../server/forges/settings.ts";
+import { repositoriesSchema } from "../../../server/base/forges/settings.ts";
 import { LOGINS, type ForgeLab } from "./forge-lab.ts";
 import { type StubReply, startStub } from "../http-stub.ts";
 import { TOKEN } from "./mock-access.ts";

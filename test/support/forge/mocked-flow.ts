@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { CiJobView } from "../../../contract/api/ci/views.ts";
 import type { PlanDetail } from "../../../contract/api/plans/views.ts";
-import { openForge } from "../../../server/forges/open-forge.ts";
+import { openForge } from "../../../server/base/forges/open-forge.ts";
 import { eventually } from "../eventually.ts";
 import { mtuOn, mtuService } from "../pipeline-site.ts";
 import { documents } from "../pool-documents.ts";

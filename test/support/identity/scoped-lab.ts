@@ -1,8 +1,8 @@
 /** Two sites, `ams` and `fra`, each with a device, a service, a watch and a waiting plan; and users scoped to `ams`. */
 import type { ChangeServiceInput } from "../../../contract/workflows.ts";
 import type { TestApiOptions } from "../api-server.ts";
-import { WatchRegistry } from "../../../server/devices/watch/watch-registry.ts";
-import type { WatchService } from "../../../server/devices/watch/watch-service.ts";
+import { WatchRegistry } from "../../../server/operations/devices/watch/watch-registry.ts";
+import type { WatchService } from "../../../server/operations/devices/watch/watch-service.ts";
 import { putModuleSet, putPlan } from "../api-lab.ts";
 import { ServiceLab } from "../service-lab.ts";
 import { openApiWithUsers } from "./api-with-users.ts";

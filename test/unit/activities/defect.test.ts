@@ -2,9 +2,9 @@ import { expect, it } from "vitest";
 import { toApplicationFailure } from "../../../activities/to-application-failure.ts";
 import { DocumentError } from "../../../graph/documents/typed-documents.ts";
 import { workingOn } from "../../../model/error-subject.ts";
-import { compute } from "../../../server/defects/compute.ts";
-import { OvertakenError } from "../../../server/defects/outside-errors.ts";
-import { badRequest } from "../../../server/request-error.ts";
+import { compute } from "../../../server/intent/defects/compute.ts";
+import { OvertakenError } from "../../../server/intent/defects/outside-errors.ts";
+import { badRequest } from "../../../server/base/request-error.ts";
 
 it.each([TypeError, SyntaxError, RangeError, ReferenceError])("case 190: a %o is not retried", (Kind) => {
   expect(toApplicationFailure(new Kind("no good"))).toMatchObject({

@@ -1,7 +1,11 @@
 import { EventEmitter } from "node:events";
 import { expect, test } from "vitest";
 import { retryAfter } from "../../../activities/device/watch/device-subscription.ts";
-import { LEASE_MS, MAX_NEW_PER_REPORT, SubscriptionLeases } from "../../../server/devices/watch/subscription-leases.ts";
+import {
+  LEASE_MS,
+  MAX_NEW_PER_REPORT,
+  SubscriptionLeases,
+} from "../../../server/operations/devices/watch/subscription-leases.ts";
 import { parseXml } from "../../../codec/xml/read-xml.ts";
 import { ProviderError } from "../../../providers/error.ts";
 import { configChange, watchConfig } from "../../../providers/netconf/watch-config.ts";

@@ -7,7 +7,7 @@ import { grouped } from "../../../model/grouped.ts";
 import { predicate, schemaPathOf } from "../../../model/path.ts";
 import { plainValue } from "../../../model/value.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
-import { firstNodes } from "../../../server/devices/import/first-nodes.ts";
+import { firstNodes } from "../../../server/inventory/devices/import/first-nodes.ts";
 import { SHOWN_CHANGES } from "../../../services/ownership/import-report.ts";
 import { arbitraryData } from "../../support/arbitrary-data.ts";
 import { valueOf } from "../../support/results.ts";

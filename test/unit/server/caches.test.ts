@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { type CacheKind, Caches } from "../../../server/caches.ts";
+import { type CacheKind, Caches } from "../../../server/base/caches.ts";
 
 const kind = (name: string): CacheKind<{ size: number }> => ({ name, bytes: ({ size }) => size });
 const [A, B] = [kind("a"), kind("b")];

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { partDifference } from "../../../server/plans/carry/compare-changes.ts";
-import { keepsRollout } from "../../../server/transactions/rollout/kept-batches.ts";
-import { webhookEvent } from "../../../server/webhooks/webhook-event.ts";
+import { partDifference } from "../../../server/delivery/plans/carry/compare-changes.ts";
+import { keepsRollout } from "../../../server/delivery/transactions/rollout/kept-batches.ts";
+import { webhookEvent } from "../../../server/integrations/webhooks/webhook-event.ts";
 
 const unread = { name: "r1", desired: "d", isPredicted: true, risks: ["shown"] };
 const read = { ...unread, read: "s" };

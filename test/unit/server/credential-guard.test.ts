@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { LoginAttempt } from "../../../contract/api/credentials/requests.ts";
-import { CredentialGuard } from "../../../server/credentials/credential-guard.ts";
+import { CredentialGuard } from "../../../server/inventory/credentials/credential-guard.ts";
 
 const FLEET = Array.from({ length: 200 }, (_, index) => `r${String(index)}`);
 const REPLY_MS = 500;

@@ -1,6 +1,6 @@
 /** Whether a later commit has a held commit's service as that commit does. */
 import { expect, test } from "vitest";
-import { documentDigests, keepsDocuments } from "../../../server/commits/separate/document-digests.ts";
+import { documentDigests, keepsDocuments } from "../../../server/delivery/commits/separate/document-digests.ts";
 
 const SERVICE = { kind: "service", name: "uplink", definition: "size", targets: ["r1"] };
 const digests = (name: string, more = {}) => documentDigests([{ name, text: JSON.stringify({ ...SERVICE, ...more }) }]);

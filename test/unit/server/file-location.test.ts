@@ -1,6 +1,6 @@
 /** Which single files `--prune` takes for files of its directory. */
 import { expect, test } from "vitest";
-import { fileLocation, isFileAt } from "../../../server/changes/newer-puts/file-location.ts";
+import { fileLocation, isFileAt } from "../../../server/delivery/changes/newer-puts/file-location.ts";
 
 test.each([
   ["net/a.yaml", "/git/net", "net", ["lab"], "inside"],

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { JudgedCache } from "../../../server/compliance/judged-cache.ts";
+import { JudgedCache } from "../../../server/intent/compliance/judged-cache.ts";
 
 test("a result from before a device's first dialect was recorded is not reused", async () => {
   const store = { definitions: () => [], condition: () => undefined };

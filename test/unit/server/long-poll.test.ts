@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { askUntil } from "../../../server/long-poll.ts";
+import { askUntil } from "../../../server/base/long-poll.ts";
 
 test("the cheap test of a long poll never stands for its answer", async () => {
   let [asked, tested] = [0, 0];

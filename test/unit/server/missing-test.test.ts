@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { missingTest } from "../../../server/plans/planning/cli-refusals.ts";
+import { missingTest } from "../../../server/delivery/plans/planning/cli-refusals.ts";
 
 test.each([
   ["two-phase", "direct", undefined],

@@ -1,8 +1,8 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { parseConnectionUrl } from "../../../graph/backend/postgres/connection-url.ts";
-import { currentAlerts, emptyMonitor } from "../../../server/system/monitor.ts";
-import { monitorPostgresCertificate } from "../../../server/system/postgres-certificate.ts";
+import { currentAlerts, emptyMonitor } from "../../../server/base/background/monitor.ts";
+import { monitorPostgresCertificate } from "../../../server/operations/system/postgres-certificate.ts";
 
 /** No connection is made, so any file serves as the authority. */
 const ROOT = encodeURIComponent(fileURLToPath(import.meta.url));

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { redactRefusal } from "../../../server/changes/refusal-texts.ts";
-import { RefusedError, refusedBecause } from "../../../server/refused-error.ts";
+import { redactRefusal } from "../../../server/delivery/changes/refusal-texts.ts";
+import { RefusedError, refusedBecause } from "../../../server/base/refused-error.ts";
 import { textRedactor } from "../../../services/review/parameter-secrets.ts";
 
 const SECRET = "correct-horse-battery";

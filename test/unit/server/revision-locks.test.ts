@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { lockSteps } from "../../../server/transactions/locks.ts";
-import { revisionLocks } from "../../../server/transactions/revision-locks.ts";
+import { lockSteps } from "../../../server/delivery/transactions/locks.ts";
+import { revisionLocks } from "../../../server/delivery/transactions/revision-locks.ts";
 
 const basis = { devices: [], services: [], definitions: [] };
 const EMPTY = { format: "tenure-revision/1", devices: [], services: [], definitions: [], statuses: [], basis };

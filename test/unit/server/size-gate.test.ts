@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect, test } from "vitest";
-import { SizeGate } from "../../../server/devices/import/size-gate.ts";
+import { SizeGate } from "../../../server/inventory/devices/import/size-gate.ts";
 
 test("work starts in order while it fits, oversized work runs alone, and a failure frees its share", async () => {
   const gate = new SizeGate(10);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { withStateReports } from "../../../server/state/state-subjects.ts";
+import { withStateReports } from "../../../server/intent/state/state-subjects.ts";
 
 const PREFIX = "198.51.100.0/24@default";
 const store = { plan: () => Promise.resolve(undefined) };

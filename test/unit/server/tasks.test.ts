@@ -1,7 +1,7 @@
 import { Registry } from "prom-client";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createLogger } from "../../../runtime/logging.ts";
-import { Tasks } from "../../../server/tasks.ts";
+import { Tasks } from "../../../server/base/tasks.ts";
 
 function openTasks(mayChange?: () => boolean) {
   vi.useFakeTimers();

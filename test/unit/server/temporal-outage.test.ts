@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { rollbackTexts } from "../../../server/system/temporal-outage.ts";
+import { rollbackTexts } from "../../../server/delivery/plans/temporal-outage.ts";
 
 test("only pending commits have a deadline, which counts from the time they were sent", () => {
   const devices = Object.entries({

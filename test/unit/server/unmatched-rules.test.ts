@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { readApprovalPolicy } from "../../../plan/approval/approval-policy-document.ts";
-import { unmatchedRuleAlerts } from "../../../server/policies/unmatched-rules.ts";
+import { unmatchedRuleAlerts } from "../../../server/inventory/policies/unmatched-rules.ts";
 import { problemsOf, valueOf } from "../../support/results.ts";
 
 const read = (...devices: string[]) =>

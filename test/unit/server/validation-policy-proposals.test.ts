@@ -1,7 +1,7 @@
 /** What a validation policy lets services do: refused is what breaks a rule that was kept, and nothing else. */
 import { describe, expect, test } from "vitest";
-import { findingsOf, judgeProposal, policyDocument, refuseByPolicy } from "../../../server/validation-policy.ts";
-import { RefusedError } from "../../../server/refused-error.ts";
+import { findingsOf, judgeProposal, policyDocument, refuseByPolicy } from "../../../server/intent/validation-policy.ts";
+import { RefusedError } from "../../../server/base/refused-error.ts";
 import { type Result, formatPlace } from "../../../model/diagnostic.ts";
 import type { ValidationPolicy } from "../../../model/validation/policy.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { workflowId } from "../../../contract/workflows.ts";
-import { noticePlanAhead } from "../../../server/losses/workflow-ahead.ts";
+import { noticePlanAhead } from "../../../server/delivery/losses/workflow-ahead.ts";
 
 test.each([
   ["p1/d2", ["plan p1 is waiting in the store, but started in Temporal"]],

@@ -16,7 +16,7 @@ import type { StateValue } from "../../../services/compile/condition.ts";
 import { AllocateCalls } from "../../../services/pools/allocate-call.ts";
 import { failure } from "../../../model/diagnostic.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import { findDevices } from "../../../server/devices/find-device.ts";
+import { findDevices } from "../../../server/inventory/devices/find-device.ts";
 
 const many = <T>(length: number, each: (nth: number) => T): T[] => Array.from({ length }, (_, nth) => each(nth));
 const budgetOf = (steps: number): CompileBudget => new CompileBudget({ work: new WorkBudget(steps) });

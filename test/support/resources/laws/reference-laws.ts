@@ -14,7 +14,7 @@ import { softTargets } from "../../../../plan/order/soft-targets.ts";
 import { pathWords } from "../../../../plan/review/path-words.ts";
 import { changeTarget } from "../../../../plan/target.ts";
 import { subjectKey } from "../../../../resources/read-resources.ts";
-import { ownerLookup, servicesAfter } from "../../../../server/plans/planning/missing-owners.ts";
+import { ownerLookup, servicesAfter } from "../../../../server/delivery/plans/planning/missing-owners.ts";
 import { findImpact } from "../../../../analysis/impact/find-impact.ts";
 import { familyFor } from "../../../../services/resources/device-family.ts";
 import { changeReader } from "../../../../services/resources/read-change.ts";

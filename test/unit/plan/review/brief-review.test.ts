@@ -5,7 +5,7 @@ import { reasonsByCause } from "../../../../plan/review/brief/stale-reasons.ts";
 import { reviewPlan } from "../../../../plan/review/review-plan.ts";
 import { reviewText } from "../../../../plan/review/review-text.ts";
 import { clipped } from "../../../../plan/text/value-text.ts";
-import { previewReport } from "../../../../server/ci/report-text.ts";
+import { previewReport } from "../../../../server/integrations/ci/report-text.ts";
 import { deviceReason, reasonMessages } from "../../../../plan/review/reason.ts";
 
 const upTo = (count) => Array.from({ length: count }, (_, index) => index + 1);

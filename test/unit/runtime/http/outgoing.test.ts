@@ -6,7 +6,7 @@ import type { OidcSettings } from "../../../../runtime/api/auth-settings.ts";
 import { requestJson } from "../../../../runtime/http/outgoing.ts";
 import { proxyFor } from "../../../../runtime/http/proxy.ts";
 import { retryAfterMs } from "../../../../runtime/http/retry-after.ts";
-import { sendWebhook } from "../../../../server/webhooks/send-webhook.ts";
+import { sendWebhook } from "../../../../server/integrations/webhooks/send-webhook.ts";
 import { type HttpStub, startStub } from "../../../support/http-stub.ts";
 
 afterEach(() => vi.unstubAllEnvs());

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { BranchReadings, listedCommits } from "../../../../server/origins/branch-readings.ts";
+import { BranchReadings, listedCommits } from "../../../../server/integrations/origins/branch-readings.ts";
 
 const link = (id, number) => ({ id, pullRequest: { number } });
 const job = (id, number) => ({ id: `j-${id}`, commit: link(id, number), result: { kind: "planned" } });

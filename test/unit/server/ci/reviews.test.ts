@@ -2,10 +2,10 @@ import { expect, test } from "vitest";
 import { remoteName } from "../../../../client/cli/ci/git-checkout.ts";
 import { jobEvent } from "../../../../client/cli/ci/job-environment.ts";
 import type { PlanReview } from "../../../../plan/review/review.ts";
-import type { CiJob } from "../../../../server/ci/ci-log.ts";
-import { type ReviewQuestion, countReviews } from "../../../../server/ci/count-reviews.ts";
-import { type PlanFacts, outcomeReport, refusalReport } from "../../../../server/ci/report-text.ts";
-import type { Review } from "../../../../server/forges/forge.ts";
+import type { CiJob } from "../../../../server/integrations/ci/ci-log.ts";
+import { type ReviewQuestion, countReviews } from "../../../../server/integrations/ci/count-reviews.ts";
+import { type PlanFacts, outcomeReport, refusalReport } from "../../../../server/integrations/ci/report-text.ts";
+import type { Review } from "../../../../server/base/forges/forge.ts";
 
 const at = (second: number): string => new Date(Date.UTC(2030, 0, 1, 0, 0, second)).toISOString();
 const review: Review = { reviewer: "bob", state: "approved", commit: "head", time: at(10) };

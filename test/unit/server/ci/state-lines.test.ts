@@ -1,7 +1,7 @@
 /** State before and after in the comment of a pull request. */
 import { expect, test } from "vitest";
 import { reviewPlan } from "../../../../plan/review/review-plan.ts";
-import { outcomeReport } from "../../../../server/ci/report-text.ts";
+import { outcomeReport } from "../../../../server/integrations/ci/report-text.ts";
 
 const report = (name, more) => ({ name, after: "b", compared: ["bgp"], notCompared: [], changes: [], ...more });
 const change = (key, verdict) => ({ changes: [{ table: "bgp", key, before: "established", after: "idle", verdict }] });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { formatDiagnostic } from "../../../../model/diagnostic.ts";
-import { readTerms } from "../../../../server/ci/terms/read-terms.ts";
+import { readTerms } from "../../../../server/integrations/ci/terms/read-terms.ts";
 
 const block = (text: string) => `Why.\n\n\`\`\`tenure\n${text}\n\`\`\`\n`;
 const window = (from: string, zone = "Europe/Berlin") =>

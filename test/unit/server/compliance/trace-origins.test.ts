@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { type Member, traceOrigins } from "../../../../server/compliance/trace-origins.ts";
+import { type Member, traceOrigins } from "../../../../server/intent/compliance/trace-origins.ts";
 
 /** The values of each device, from revision 1 on. A negative one is shared. */
 type History = readonly Readonly<Record<string, readonly number[]>>[];

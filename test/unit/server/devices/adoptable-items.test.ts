@@ -1,6 +1,6 @@
 /** What a device made by itself joins desired state only where that stays a configuration. */
 import { expect, it } from "vitest";
-import { adoptableItems } from "../../../../server/devices/import/adoptable-items.ts";
+import { adoptableItems } from "../../../../server/inventory/devices/import/adoptable-items.ts";
 import { itemsOf, treeFromItems } from "../../../../codec/items.ts";
 import { isAtOrBelow } from "../../../../model/path.ts";
 import { valueOf } from "../../../support/results.ts";

@@ -1,7 +1,7 @@
 /** What a device teaches, and what a plan's two states are on a device that shows secrets in its own words. */
 import { describe, expect, it } from "vitest";
-import type { SectionBase } from "../../../../server/transactions/section-base.ts";
-import { learnedFromWrite, refusedDeletes } from "../../../../server/devices/behaviour/learned-behaviour.ts";
+import type { SectionBase } from "../../../../server/inventory/transactions/section-base.ts";
+import { learnedFromWrite, refusedDeletes } from "../../../../server/inventory/devices/behaviour/learned-behaviour.ts";
 import { heldState, verifyExpected } from "../../../../plan/apply/verify-change.ts";
 import { applyOperations } from "../../../../plan/compare/apply-operations.ts";
 import { compareGoal } from "../../../../plan/device/compare-device.ts";

@@ -1,6 +1,6 @@
 /** Imports, drift checks and plans on a device with unmanaged nodes and secrets. */
 import { afterEach, expect, test, vi } from "vitest";
-import { deviceScope } from "../../../../server/devices/import/device-scope.ts";
+import { deviceScope } from "../../../../server/inventory/devices/import/device-scope.ts";
 import type { DeviceProfile } from "../../../../plan/device/device-profile.ts";
 import { noQuirks } from "../../../../plan/device/device-quirks.ts";
 import { DEVICE, PlanningLab } from "../../../support/planning-lab.ts";

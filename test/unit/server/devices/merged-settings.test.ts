@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { mergedOptions, mergedSelection } from "../../../../server/devices/contact/merged-settings.ts";
+import { mergedOptions, mergedSelection } from "../../../../server/inventory/devices/contact/merged-settings.ts";
 
 test("case 197: provider options are merged by key and removed by name", () => {
   const recorded = { read: "subscribe", origin: "a" };

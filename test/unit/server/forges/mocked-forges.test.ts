@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import type { Forge } from "../../../../server/forges/forge.ts";
-import { githubApiUrl } from "../../../../server/forges/github.ts";
-import { openForge } from "../../../../server/forges/open-forge.ts";
-import { repositoriesSchema, userOf } from "../../../../server/forges/settings.ts";
+import type { Forge } from "../../../../server/base/forges/forge.ts";
+import { githubApiUrl } from "../../../../server/base/forges/github.ts";
+import { openForge } from "../../../../server/base/forges/open-forge.ts";
+import { repositoriesSchema, userOf } from "../../../../server/base/forges/settings.ts";
 import { forgeContract } from "../../../support/forge/forge-contract.ts";
 import { type MockForge, startMockForge } from "../../../support/forge/mock-forge.ts";
 

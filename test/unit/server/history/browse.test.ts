@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { configurationLevel } from "../../../../server/history/configuration-level.ts";
-import { serviceNodes } from "../../../../server/services/service-nodes.ts";
-import { diffLinks } from "../../../../server/history/diff-revisions.ts";
+import { configurationLevel } from "../../../../server/inventory/history/configuration-level.ts";
+import { serviceNodes } from "../../../../server/intent/services/service-nodes.ts";
+import { diffLinks } from "../../../../server/intent/history/diff-revisions.ts";
 import { revisionBlocks } from "../../../../contract/api/history/revision-blocks.ts";
 
 test("a level keeps user order, sorts other entries naturally, and includes non-presence containers", () => {

@@ -1,6 +1,6 @@
 /** What a plan says of the service instances that it changes. */
 import { expect, test } from "vitest";
-import { instanceChanges } from "../../../../server/plans/planning/instance-changes.ts";
+import { instanceChanges } from "../../../../server/delivery/plans/planning/instance-changes.ts";
 import { planHeader } from "../../../../plan/documents/plan-document.ts";
 import { planText } from "../../../support/plan-text.ts";
 import type { ServiceState, ServiceWrite } from "../../../../services/desired-state.ts";

@@ -1,14 +1,14 @@
 /** Which warnings belong to a change, in plans that have their data and in those of earlier releases. */
 import { describe, expect, test } from "vitest";
 import { headerDocument, planHeader } from "../../../../plan/documents/plan-document.ts";
-import { Caches } from "../../../../server/caches.ts";
-import { asNotices, storedNotices } from "../../../../server/changes/notices.ts";
-import { changeDigest } from "../../../../server/ci/change-digest.ts";
-import { jsonDigest } from "../../../../server/json-digest.ts";
-import { changeParts } from "../../../../server/plans/carry/change-parts.ts";
-import { changeDifferences } from "../../../../server/plans/carry/compare-changes.ts";
-import { parseUnreadChanges } from "../../../../server/plans/notices/released-notices.ts";
-import { changesShownFor, firstChanges, unreadNotices } from "../../../../server/plans/notices/unread-changes.ts";
+import { Caches } from "../../../../server/base/caches.ts";
+import { asNotices, storedNotices } from "../../../../server/base/stored/notices.ts";
+import { changeDigest } from "../../../../server/integrations/ci/change-digest.ts";
+import { jsonDigest } from "../../../../server/base/json-digest.ts";
+import { changeParts } from "../../../../server/delivery/plans/carry/change-parts.ts";
+import { changeDifferences } from "../../../../server/delivery/plans/carry/compare-changes.ts";
+import { parseUnreadChanges } from "../../../../server/base/stored/notices/released-notices.ts";
+import { changesShownFor, firstChanges, unreadNotices } from "../../../../server/base/stored/notices/unread-changes.ts";
 
 /** As releases up to 0.26 stored them. */
 const RELEASED = {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { precheckProblem } from "../../../../server/procedures/run/precheck.ts";
+import { precheckProblem } from "../../../../server/delivery/procedures/run/precheck.ts";
 
 const superseded = { table: [{ plan: "p-1", reason: "a commit deleted it", after: "10:00" }] };
 const context = { store: { superseded, approvals: () => Promise.resolve([]) } };

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { LARGE_BYTES, runJob } from "../../../../server/plans/large/run-job.ts";
+import { LARGE_BYTES, runJob } from "../../../../server/base/stored/large/run-job.ts";
 
 const operations = Array.from({ length: 3000 }, (_, port) => ({
   ...{ op: "replace", path: `/net:ports/port[name='e${port}']/mtu`, before: 1500, after: 2000 + port },

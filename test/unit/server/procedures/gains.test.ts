@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { gainsOfDevice, withGains } from "../../../../server/procedures/run/gains.ts";
+import { gainsOfDevice, withGains } from "../../../../server/delivery/procedures/run/gains.ts";
 
 const ROUND = { steps: [{ kind: "wait" }, { kind: "check", except: ["lldp"] }] };
 const route = (key) => ({ table: "routes", key });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { contentText, treeOfContent } from "../../../../graph/documents/content-trees.ts";
-import { changesMoreThan, holdMoreThan } from "../../../../server/running/differing-nodes.ts";
+import { changesMoreThan, holdMoreThan } from "../../../../server/inventory/running/differing-nodes.ts";
 import { reply, scopeSchema, sys } from "../../../support/scope-model.ts";
 
 const stored = (entries: string[]) => treeOfContent(scopeSchema, contentText(reply(sys(entries.join("")))()));

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { nodeGroups, selectNodes } from "../../../../server/services/node-groups.ts";
-import { serviceNodes } from "../../../../server/services/service-nodes.ts";
+import { nodeGroups, selectNodes } from "../../../../server/intent/services/node-groups.ts";
+import { serviceNodes } from "../../../../server/intent/services/service-nodes.ts";
 
 const link = (path: string, device = "d1", rest = {}) => ({ service: "s", device, path, relation: "owns", ...rest });
 const vlan = (id: number | string): string => `/v:vlans/vlan[id='${String(id)}']`;

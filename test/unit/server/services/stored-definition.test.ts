@@ -1,6 +1,6 @@
 /** Positions in errors about a definition whose file is gone. */
 import { expect, test } from "vitest";
-import { storedDefinition } from "../../../../server/services/definitions.ts";
+import { storedDefinition } from "../../../../server/intent/services/definitions.ts";
 
 const rules = [{ path: "/lab:mtu", value: "1500" }];
 

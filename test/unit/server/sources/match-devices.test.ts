@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import type { DeviceRecord } from "../../../../graph/journal/device-record.ts";
-import type { MatchInput } from "../../../../server/sources/match-devices.ts";
-import { resolveHosts } from "../../../../server/sources/resolve-hosts.ts";
-import { sourcesSchema } from "../../../../server/sources/settings.ts";
-import type { SourceDevice } from "../../../../server/sources/snapshot.ts";
-import type { Binding } from "../../../../server/sources/source-files.ts";
-import { confirmedMatches } from "../../../../server/sources/sync-source.ts";
+import type { MatchInput } from "../../../../server/integrations/sources/match-devices.ts";
+import { resolveHosts } from "../../../../server/integrations/sources/resolve-hosts.ts";
+import { sourcesSchema } from "../../../../server/integrations/sources/settings.ts";
+import type { SourceDevice } from "../../../../server/integrations/sources/snapshot.ts";
+import type { Binding } from "../../../../server/intent/sources/source-files.ts";
+import { confirmedMatches } from "../../../../server/integrations/sources/sync-source.ts";
 
 const NONE = { labels: [], variables: [] };
 const source = (more: Partial<SourceDevice> = {}): SourceDevice => ({

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { deviceRow } from "../../../../server/sources/netbox/replies.ts";
-import { toSnapshot } from "../../../../server/sources/netbox/to-snapshot.ts";
-import { sourcesSchema } from "../../../../server/sources/settings.ts";
-import { emptiedDevices, largeDrops } from "../../../../server/sources/snapshot.ts";
+import { deviceRow } from "../../../../server/integrations/sources/netbox/replies.ts";
+import { toSnapshot } from "../../../../server/integrations/sources/netbox/to-snapshot.ts";
+import { sourcesSchema } from "../../../../server/integrations/sources/settings.ts";
+import { emptiedDevices, largeDrops } from "../../../../server/integrations/sources/snapshot.ts";
 
 async function snapshotOf(context: string, more: object = {}) {
   const absent = Object.fromEntries(Object.keys(deviceRow.shape).map((name) => [name, null]));

@@ -1,0 +1,72 @@
+/** The calendars that restrict the writes of a plan, by the present labels and exceptions. */
+import type { Restriction } from "../../../analysis/calendars/open-times.ts";
+import { appliesTo } from "../../../analysis/compliance/evaluate-rule.ts";
+import type { ConditionEntry } from "../../../graph/journal/record.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+import type { StepLink } from "../../../plan/procedure/steps.ts";
+import { type StoredCalendar, storedCalendars } from "./stored-calendars.ts";
+
+export const EXCEPTION = "CalendarException";
+export const EXCEPTION_MS = 4 * 3_600_000;
+
+export interface PlanRestriction extends Restriction {
+  readonly calendar: StoredCalendar;
+}
+
+export interface RestrictedDevice {
+  readonly id: string;
+  readonly name: string;
+  /** Empty if no calendar selects it. */
+  readonly restrictions: readonly PlanRestriction[];
+}
+
+/** The stored format has no conditions of plans. No service can have this name. */
+export function exceptionSubject(plan: string, calendar: string): ConditionEntry["subject"] {
+  return { kind: "service", name: `plan/${plan}/${calendar}` };
+}
+
+/** In the order of `ids`. Empty if no calendar selects any of them, or the plan writes to no device. */
+export async function restrictedDevices(
+  store: GraphStore,
+  plan: string,
+  ids: readonly string[],
+): Promise<readonly RestrictedDevice[]> {
+  const calendars = await storedCalendars(store);
+  const { direction, step } = (calendars.length === 0 ? undefined : await store.plan(plan))?.plan ?? {};
+  if (calendars.length === 0 || direction === "accept") return [];
+  const all = await Promise.all(
+    calendars.map((calendar) =>
+      step ? stepRestriction(store, plan, step, calendar) : restrictionOf(store, plan, calendar),
+    ),
+  );
+  const devices: RestrictedDevice[] = [];
+  for (const id of ids) {
+    const { name = id, labels } = (await store.device(id)) ?? {};
+    devices.push({ id, name, restrictions: all.filter(({ calendar }) => appliesTo(calendar, { name, labels })) });
+  }
+  return devices.some(({ restrictions }) => restrictions.length > 0) ? devices : [];
+}
+
+/** Each once. */
+export function restrictionsOf(devices: readonly RestrictedDevice[]): readonly PlanRestriction[] {
+  return [...new Set(devices.flatMap(({ restrictions }) => restrictions))];
+}
+
+/** A step also has the exception of its procedure. A revert is an undo, which no calendar stops until its deadline. */
+async function stepRestriction(
+  store: GraphStore,
+  plan: string,
+  { procedure, undoUntil = 0 }: StepLink,
+  calendar: StoredCalendar,
+): Promise<PlanRestriction> {
+  const both = await Promise.all([plan, procedure].map((each) => restrictionOf(store, each, calendar)));
+  const exemptUntil = Math.max(undoUntil, ...both.map((each) => each.exemptUntil ?? 0));
+  return exemptUntil === 0 ? { calendar } : { calendar, exemptUntil };
+}
+
+/** An exception ends early if the calendar no longer names the group that granted it. */
+async function restrictionOf(store: GraphStore, plan: string, calendar: StoredCalendar): Promise<PlanRestriction> {
+  const granted = await store.condition(exceptionSubject(plan, calendar.name), EXCEPTION);
+  if (granted === undefined || granted.reason !== calendar.exceptionGroup) return { calendar };
+  return { calendar, exemptUntil: Date.parse(granted.time) + EXCEPTION_MS };
+}

@@ -1,0 +1,112 @@
+/** What puts, removals and rollbacks have in common: their options, and the workflow that they start. */
+import type { SubmissionDocument } from "../../../contract/documents.ts";
+import type { ChangeOptions, PlanPermissions } from "../../../contract/api/changes/requests.ts";
+import { submitterScope } from "../scopes/proposal-scope.ts";
+import type { StartedSubmission } from "../../../contract/api/common.ts";
+import { type PlanLink, type PlanOptions, type Submission, workflowId } from "../../../contract/workflows.ts";
+import { badRequest } from "../../base/request-error.ts";
+import type { RequestContext } from "../../inventory/request-context.ts";
+import { newSubmission } from "../../base/new-id.ts";
+import { recordTitle, refuseWriteOptions } from "./ownership-only.ts";
+import { checkRollout } from "./rollout-request.ts";
+
+export function permissionsOf(request: PlanPermissions): Omit<PlanOptions, "policy" | "includeDrift"> {
+  const {
+    unrelated = "refuse",
+    managementPath,
+    unmatchedLines,
+    allowDeleteUnmanaged,
+    checks,
+    serviceChecks,
+    rollout,
+  } = request;
+  const { title, comment } = request;
+  return {
+    title,
+    comment,
+    unrelated,
+    managementPath,
+    unmatchedLines,
+    allowDeleteUnmanaged,
+    checks,
+    serviceChecks,
+    rollout,
+    nextCredentials: request.nextCredentials,
+    earlyFormat: request.earlyFormat,
+  };
+}
+
+export type ChangeContext = Pick<RequestContext, "store" | "caches" | "temporal" | "timing" | "transactionLimit">;
+
+export interface ChangeRequest {
+  /** Tenure continues an approved change in its author's name, so their present roles do not count. */
+  readonly isAutomatic?: true;
+  /** Only the server sets `test`, `agent` and `revertsCredentialsOf`. */
+  readonly change: ChangeOptions & Pick<PlanOptions, "test" | "agent" | "revertsCredentialsOf">;
+  readonly actor: string;
+  readonly follows?: PlanLink | undefined;
+  readonly draft?: true | undefined;
+  /** For a caller that has to store them before the workflow starts. */
+  readonly ids?: ReturnType<typeof newSubmission>;
+}
+
+export async function startChange(
+  { store, temporal, timing, transactionLimit }: ChangeContext,
+  submission: Submission,
+  { isAutomatic, change, actor, follows, draft, ids = newSubmission() }: ChangeRequest,
+): Promise<StartedSubmission> {
+  if (change.mode === "record") refuseApplyOptions(change);
+  if (
+    change.test !== undefined &&
+    (change.rollout !== undefined || change.checks !== undefined || change.unrelated === "allow")
+  )
+    throw badRequest("a device test has no rollout, health checks or --allow-unrelated");
+  refuseWriteOptions(submission, change);
+  const options: PlanOptions = {
+    policy: change.policy ?? (change.rollout === undefined ? "all-or-nothing" : "per-device"),
+    includeDrift: change.includeDrift ?? "leave",
+    ...permissionsOf(change),
+    revertsCredentialsOf: change.revertsCredentialsOf,
+    title: change.title ?? (change.mode === "record" ? recordTitle(submission) : undefined),
+    ...(change.test === undefined ? {} : { test: change.test }),
+    ...(change.agent === undefined ? {} : { agent: change.agent }),
+  };
+  await checkRollout(store, options);
+  const run = workflowId.changeService(ids.submission);
+  await temporal.start({
+    workflow: "changeService",
+    id: run,
+    input: {
+      submissionId: ids.submission,
+      plan: ids.plan,
+      submission,
+      actor,
+      scope: isAutomatic ? undefined : submitterScope(store, actor),
+      mode: change.mode,
+      options,
+      timing,
+      follows,
+      maxDevices: transactionLimit,
+      ...(draft && { draft }),
+    },
+    reuse: "once",
+  });
+  return { ...ids, run };
+}
+
+function refuseApplyOptions(change: ChangeOptions): void {
+  if (change.checks !== undefined)
+    throw badRequest("--record writes to no device, so it cannot run health checks; give them to the later plan");
+  if (change.rollout !== undefined)
+    throw badRequest("--record writes to no device, so it has no rollout; give its options to the later plan");
+  if (change.nextCredentials !== undefined)
+    throw badRequest("--record writes to no device, so it switches no credentials; give them to the later plan");
+}
+
+/** `allTargets` asks for a repair, also beside the `repair: false` that stands for a directory. */
+export function requestedRepair(
+  repair: SubmissionDocument["repair"],
+  allTargets = false,
+): SubmissionDocument["repair"] {
+  return allTargets && repair === false ? true : repair;
+}

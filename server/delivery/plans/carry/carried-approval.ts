@@ -1,0 +1,107 @@
+/** Whether an approval carries over to the plan that Tenure made in place of its own. The approval step asks here. */
+import { PlanState } from "../../../../contract/plan-state.ts";
+import { entriesFor } from "../../../../graph/documents/shared-documents.ts";
+import type { PlanView } from "../../../../graph/reads.ts";
+import type { GraphStore } from "../../../../graph/store.ts";
+import { type TimedApproval, commonWindow, utcText } from "../../../../plan/approval/approval-window.ts";
+import { reasonsLine } from "../../../../plan/review/reason.ts";
+import type { CacheKind } from "../../../base/caches.ts";
+import { allowedSpan, earliest, planSchedule } from "../../calendars/schedule.ts";
+import type { ServerContext } from "../../../inventory/server-context.ts";
+import { approverStanding, lapsedApprovals } from "../decisions/approver-standing.ts";
+import { readSection } from "../../../base/stored/plan-document.ts";
+import { planContents, planWindow, revisionBody } from "../../../base/stored/stored-plan.ts";
+import { changeParts, readPart } from "./change-parts.ts";
+import { type DevicePart, changeDifferences, partDifference } from "./compare-changes.ts";
+import { type Approval, approvalsOf, readChange } from "../lifecycle/read-change.ts";
+import { planIn } from "../../../../plan/lifecycle/change.ts";
+import { whyNotCarried } from "../../../../plan/lifecycle/carrying.ts";
+
+type CarriedApproval =
+  | { readonly kind: "carried"; readonly times: TimedApproval; readonly from: string }
+  | { readonly kind: "refused"; readonly message: string };
+
+const DIFFERENCES: CacheKind<readonly string[]> = {
+  name: "change-differences",
+  bytes: (texts) => 2 * texts.join().length,
+};
+
+export async function carriedApproval(
+  context: ServerContext,
+  view: PlanView,
+  approver: string,
+): Promise<CarriedApproval> {
+  const { store } = context;
+  const earlier = view.plan.isAutomatic ? await store.plan(view.plan.follows ?? "") : undefined;
+  const approvals = earlier === undefined ? [] : await approvalsOf(store, earlier.plan.plan);
+  const own = approvals.find((each) => each.approver === approver);
+  if (earlier === undefined || own === undefined)
+    return { kind: "refused", message: `${approver} has no approval that plan ${view.plan.plan} can take over` };
+  const message = await carryObstacle(context, earlier, view);
+  if (message !== undefined) return { kind: "refused", message };
+  const standing = await approverStanding(context, earlier.plan, own);
+  if (standing.kind === "lapsed") return { kind: "refused", message: standing.message };
+  return { kind: "carried", times: carriedTimes(earlier, approvals), from: earlier.plan.plan };
+}
+
+/** Why none of the approvals carries over. */
+export async function carryObstacle(
+  context: ServerContext,
+  earlier: PlanView,
+  view: PlanView,
+): Promise<string | undefined> {
+  const change = await readChange(context.store, earlier);
+  const before = planIn(change, earlier.plan.plan);
+  const plan = planIn(change, view.plan.plan);
+  if (before === undefined || plan === undefined) return "that plan was ended";
+  const obstacle =
+    whyNotCarried(change, before, plan, Date.now()) ??
+    (plan.lateDevice === undefined ? await endedWindow(context.store, earlier) : await anyLapsed(context, earlier));
+  return obstacle ?? ((await differences(context, earlier, view)).join("; ") || undefined);
+}
+
+/** The new plan must not move to a later window than the one in which the earlier plan was due. */
+async function endedWindow(store: GraphStore, earlier: PlanView): Promise<string | undefined> {
+  const due = allowedSpan(await planWindow(store, earlier.plan.plan), Date.parse(earlier.latest.time));
+  const end = earliest((await planSchedule(store, earlier.plan, due))[0])?.span.until ?? Infinity;
+  return end <= Date.now() ? `the window of that plan ended at ${utcText(end)}` : undefined;
+}
+
+/** The plan of one device may need fewer approvals than the change did. */
+async function anyLapsed(context: ServerContext, earlier: PlanView): Promise<string | undefined> {
+  return reasonsLine(await lapsedApprovals(context, earlier)) || undefined;
+}
+
+/** The documents of a plan never change, so two plans are compared once. The other checks are repeated for each approval. */
+function differences(context: ServerContext, earlier: PlanView, view: PlanView): Promise<readonly string[]> {
+  return context.caches.load(DIFFERENCES, `${earlier.plan.plan} ${view.plan.plan}`, async () => {
+    const approved = await changeParts(context, earlier.plan);
+    const { lateDevice } = view.plan;
+    if (lateDevice === undefined) return changeDifferences(approved, await changeParts(context, view.plan));
+    const now = await latePart(context, earlier, view, lateDevice);
+    const difference = partDifference(approved.devices.get(lateDevice), now);
+    return difference === undefined ? [] : [`${now?.name ?? lateDevice}: ${difference}`];
+  });
+}
+
+async function latePart(
+  context: ServerContext,
+  earlier: PlanView,
+  view: PlanView,
+  device: string,
+): Promise<DevicePart | undefined> {
+  const { store } = context;
+  const [planned] = (await planContents(store, view.plan)).sections;
+  const [writes] = entriesFor((await revisionBody(store, earlier.plan.body))?.devices ?? [], [device]);
+  return planned && readPart(context, await readSection(store, planned.section), writes);
+}
+
+/** Each gets the window that all had in common, so none can widen it. A plan that has started needs no second `plan apply`. */
+function carriedTimes({ state }: PlanView, approvals: readonly Approval[]): TimedApproval {
+  const { at, until, start } = commonWindow(approvals);
+  const hasStarted = state !== PlanState.withdrawn;
+  const isEarly = at !== undefined && at > Date.now();
+  const hasEnd = approvals.some((each) => each.hasEnd === true) || undefined;
+  if (start === "manual" && !hasStarted) return { hold: "hold", expires: until, hasEnd };
+  return { hold: isEarly ? "hold" : "start", at, expires: until, hasEnd };
+}

@@ -1,0 +1,82 @@
+/** A plan's requirement is fixed by its digest, so the plan is stale once labels or services would raise it. */
+import { digestOf } from "../../../../graph/canonical-json.ts";
+import { entriesFor, sharedDocument } from "../../../../graph/documents/shared-documents.ts";
+import type { PlanRecord } from "../../../../graph/journal/plan-record.ts";
+import { selectorLabels } from "../../../../model/device-selector.ts";
+import { type ApprovalPolicy, asksMore } from "../../../../plan/approval/approval-policy.ts";
+import { describeNeeds } from "../../../../plan/approval/approvals.ts";
+import { hasOwnerRules } from "../../../../plan/approval/team-consent.ts";
+import { reasonText } from "../../../../plan/review/services/consent-terms.ts";
+import type { RevisionBody } from "../../../../services/desired-state.ts";
+import { teamOf } from "../../../../services/teams/touched-services.ts";
+import { ownershipMode } from "../../changes/ownership-only.ts";
+import { RefusedError } from "../../../base/refused-error.ts";
+import { planContents } from "../../../base/stored/stored-plan.ts";
+import { planRequirement } from "./plan-requirement.ts";
+import type { ConsentContext } from "./touched-teams.ts";
+import type { Reason } from "../../../../plan/review/reason.ts";
+import { sectionsInUse } from "../../../inventory/dialects/present-section.ts";
+
+type PolicyContext = ConsentContext & { readonly approvalPolicy?: ApprovalPolicy };
+
+interface Remaining {
+  /** The revision body, if it is still to be committed. All devices count then. */
+  readonly body?: RevisionBody | undefined;
+  readonly plan?: { readonly record: PlanRecord; readonly devices: readonly string[] };
+}
+
+/** The rules whose outcome can change while a plan is open. Undefined: none. */
+function variableRules(policy: ApprovalPolicy | undefined): ApprovalPolicy | undefined {
+  const rules = (policy?.rules ?? []).filter(
+    ({ owners, devices = [] }) => owners !== undefined || devices.some((each) => selectorLabels(each).length > 0),
+  );
+  return policy === undefined || rules.length === 0 ? undefined : { ...policy, author: "may-approve", rules };
+}
+
+export async function requirementInputs({ store, approvalPolicy }: PolicyContext): Promise<string> {
+  if (variableRules(approvalPolicy) === undefined) return "";
+  return digestOf(JSON.stringify((await store.devices()).map(({ name, labels }) => [name, labels])));
+}
+
+export async function raisedRequirement(
+  context: PolicyContext,
+  { body, plan: open }: Remaining,
+): Promise<readonly Reason[]> {
+  const policy = variableRules(context.approvalPolicy);
+  if (policy === undefined || open === undefined) return [];
+  const { record: plan, devices } = open;
+  const { approval: fixed, direction } = plan;
+  if (fixed === undefined || direction === "export") return [];
+  const { sections: planned, unreachable, submission } = await planContents(context.store, plan);
+  const sections = await sectionsInUse(context, body === undefined ? entriesFor(planned, devices) : planned);
+  const own = plan.body === undefined ? undefined : await sharedDocument<RevisionBody>(context.read, plan.body);
+  // Once the body is committed, the teams that the plan itself assigned are stored.
+  const assigned = new Map(
+    body === undefined && hasOwnerRules(policy) ? own?.services.map((write) => [write.name, teamOf(write)]) : [],
+  );
+  try {
+    const { approval, consent = [] } = await planRequirement(context, policy, {
+      direction,
+      ...(body === undefined ? { sections } : { sections, unreachable, body }),
+      isOwnershipOnly: ownershipMode(submission) !== undefined,
+      isCovered: ({ service, team }) => assigned.get(service) === team,
+    });
+    const added = consent.find(({ team, approvals }) => approvals > (fixed.teams?.[team] ?? 0));
+    if (added !== undefined)
+      return [
+        {
+          code: "approvals-changed",
+          subject: { kind: "team", name: added.team },
+          message: `team ${added.team} must now approve, because the plan ${added.because.slice(0, 1).map(reasonText).join("")}`,
+        },
+      ];
+    if (!asksMore(approval, fixed)) return [];
+    const author = approval.author === "may-approve" ? "" : ", not from its author";
+    const message = `labels or the approval policy changed, and the plan now needs ${describeNeeds(approval)}${author}`;
+    return [{ code: "approvals-changed", message }];
+  } catch (error) {
+    if (error instanceof RefusedError)
+      return [{ code: "approvals-changed", message: error.message, remedy: error.diagnostics[0]?.remedy }];
+    throw error;
+  }
+}

@@ -1,0 +1,222 @@
+/** A decision about a plan is an update of its workflow. A refusal is recorded and fails with 409. */
+import type { approveRequest } from "../../../../contract/api/plans/requests.ts";
+import type { DecisionAnswer } from "../../../../contract/api/plans/views.ts";
+import type { Output } from "../../../../contract/api/schema.ts";
+import { type ApplyArgs, type ApproveArgs, Message } from "../../../../contract/messages.ts";
+import { PlanState } from "../../../../contract/plan-state.ts";
+import { workflowId } from "../../../../contract/workflows.ts";
+import { canonicalJson, digestOf } from "../../../../graph/canonical-json.ts";
+import type { GraphStore } from "../../../../graph/store.ts";
+import { DURATION_FORM, MAX_DURATION_MS, parseDuration } from "../../../../model/duration.ts";
+import { LATEST_TIME, OLDEST_START_DAYS, isOldStart, utcText } from "../../../../plan/approval/approval-window.ts";
+import type { RequestContext } from "../../../inventory/request-context.ts";
+import { RequestError, badRequest, conflict } from "../../../base/request-error.ts";
+import { findPlan } from "../find-plan.ts";
+import { moveWarnings } from "../moved-services.ts";
+import { endOrphan, orphanText } from "./orphans.ts";
+import { type DecisionSource, sourceOf } from "../../../../contract/decision-source.ts";
+import { mergeInsteadOfRefresh } from "../../commits/diverged.ts";
+import { waitsFor } from "../plan-views.ts";
+import { isOpen, isUndecided } from "../../../../plan/lifecycle/change.ts";
+import { automaticSuccessor, lateDevicesOf, latePlansOf } from "../lifecycle/plan-questions.ts";
+import { approvalsOf } from "../lifecycle/read-change.ts";
+import { areLasting } from "../../../../plan/lifecycle/lasting-approvals.ts";
+import { recordFact, factOf } from "../../../../graph/plans/plan-facts.ts";
+import { judgeDecision } from "./judge-decision.ts";
+import { type Refusal, refusal } from "./refusal.ts";
+import { namesText } from "../../../../plan/text/value-text.ts";
+import type { PlanView } from "../../../../graph/reads.ts";
+import type { PlanRecord } from "../../../../graph/journal/plan-record.ts";
+import { readHeader } from "../../../base/stored/plan-document.ts";
+import { readInstant } from "../../../base/read-instant.ts";
+
+type Decision =
+  | { readonly name: "approve"; readonly args: ApproveArgs }
+  | {
+      readonly name: "reject" | "withdraw" | "apply" | "cancel";
+      readonly args: ApplyArgs;
+      readonly isAutomatic?: true;
+    };
+
+export async function approvePlan(
+  context: RequestContext,
+  plan: string,
+  { digest, comment, hold, at, until, carry, waitForDevices }: Output<typeof approveRequest>,
+  by: DecisionSource & { readonly approver: string },
+): Promise<DecisionAnswer> {
+  const window = { at: windowStart(at), until: windowTime(until) };
+  const { plan: record } = await findPlan(context.store, plan);
+  if (carry === true) await requireCarriable(context.store, record);
+  const args = {
+    // The workflow refuses and records any other digest.
+    digest: record.digest.startsWith(digest) ? record.digest : digest,
+    approver: by.approver,
+    comment,
+    hold,
+    ...window,
+    ...(carry === true && { carry }),
+    waitForDevicesMs: waitForDevices,
+    ...sourceOf(by),
+  };
+  const { removing } = await moveWarnings(context.store, record.body);
+  const reply = await decide(context, plan, { name: Message.approve, args });
+  // A repeated approval gets the first reply, so the current state comes from the journal.
+  const view = await findPlan(context.store, plan);
+  const { approval } = view.plan;
+  const state = reply.state === PlanState.waiting ? view.state : reply.state;
+  const notices = [
+    ...(approval?.author === "may-approve" ? [`policy ${approval.policy} lets authors approve their own plans`] : []),
+    ...removing.map((each) => `Warning: ${each}`),
+  ];
+  return {
+    plan,
+    state,
+    waitsFor: await waitsFor(context, { ...view, state }),
+    notice: notices.length === 0 ? undefined : notices.join(". "),
+  };
+}
+
+async function requireCarriable(store: GraphStore, { plan, direction, digest, step }: PlanRecord): Promise<void> {
+  if (step !== undefined) throw badRequest(`plan ${plan} is a step of a procedure; approve it without --carry`);
+  const { test, decommissioned } = await readHeader(store, digest);
+  if ((direction === "change" || direction === "enforce") && (test ?? decommissioned) === undefined) return;
+  throw badRequest(`--carry needs a plan that changes devices or services; approve plan ${plan} without it`);
+}
+
+export async function decide(context: RequestContext, plan: string, decision: Decision): Promise<DecisionAnswer> {
+  const { store } = context;
+  const view = await findPlan(store, plan);
+  const judgement = await judgeDecision(context, view, decision.name);
+  if (judgement.kind === "give-up") return giveUp(context, view, decision);
+  // An open plan's workflow gives that refusal itself, unless it knows the request as the repeat of an accepted one.
+  if (judgement.kind === "refused" && !isWrongOpenState(view, judgement))
+    return refuse(store, plan, decision, judgement);
+
+  const isCancel = decision.name === Message.cancel;
+  // A running plan can still end partial or stale, which then needs attention. This comes first, so that a crash loses nothing.
+  if (isCancel && view.state === PlanState.applying) await recordFact(store, plan, "Stopped", cancelText(decision));
+  const answer = await send(context, plan, decision);
+  if (await dismisses(store, view, decision)) await recordFact(store, plan, "Cancelled", cancelText(decision));
+  return answer;
+}
+
+/** Whether an accepted decision on a plan that has not started gives its change up. Only a cancel has no record of who did. */
+async function dismisses(store: GraphStore, view: PlanView, decision: Decision): Promise<boolean> {
+  if (decision.name === Message.approve || decision.name === Message.apply) return false;
+  if (!isUndecided(view) || decision.isAutomatic === true) return false;
+  return decision.name === Message.cancel || (await factOf(store, view.plan.plan, "Interrupted")) !== undefined;
+}
+
+function isWrongOpenState(view: PlanView, { code }: Refusal): boolean {
+  return code === "wrong-state" && isOpen(view);
+}
+
+function actorOf(decision: Decision): string {
+  return decision.name === Message.approve ? decision.args.approver : decision.args.actor;
+}
+
+function cancelText(decision: Decision): string {
+  const { comment } = decision.args;
+  return `cancelled by ${actorOf(decision)} at ${utcText(Date.now())}${comment === undefined ? "" : `: ${comment}`}`;
+}
+
+/** Ends the change of a plan that has ended. The plan keeps its state. */
+async function giveUp(context: RequestContext, view: PlanView, decision: Decision): Promise<DecisionAnswer> {
+  const { store } = context;
+  const { plan } = view.plan;
+  // It was open when data was lost, and recovery ends it.
+  if (view.state === PlanState.applied || view.state === PlanState.applying) return { plan, state: view.state };
+  const late = (await lateDevicesOf(store, view)).map(({ name }) => name);
+  if (areLasting(await approvalsOf(store, plan))) await recordFact(store, plan, "Stopped", cancelText(decision));
+  await recordFact(store, plan, "Cancelled", cancelText(decision));
+  for (const { id } of (await latePlansOf(store, view)).filter(isUndecided)) await decideIfOpen(context, id, decision);
+  const notice =
+    late.length === 0
+      ? `The change of plan ${plan} is cancelled`
+      : `${namesText(late)} will no longer get the change of plan ${plan}`;
+  return { plan, state: view.state, notice };
+}
+
+/** A refusal means that the plan has moved on. */
+export async function decideIfOpen(context: RequestContext, plan: string, decision: Decision): Promise<void> {
+  await decide(context, plan, decision).catch((error: unknown) => {
+    if (!(error instanceof RequestError) || error.status !== 409) throw error;
+  });
+}
+
+async function send({ store, temporal }: RequestContext, plan: string, decision: Decision): Promise<DecisionAnswer> {
+  const { name, args } = decision;
+  const updateId = await updateIdOf(store, plan, decision);
+  const update = await temporal.update({ id: workflowId.planAndApply(plan), name, updateId, args });
+  switch (update.kind) {
+    case "answered": {
+      const { answer: reply } = update;
+      if (reply.kind === "accepted") return { plan, state: reply.state };
+      // The workflow records refused approvals itself.
+      if (name === Message.approve) throw conflict(reply.code, reply.message, await remedyOf(store, reply.code, plan));
+      return refuse(store, plan, decision, reply);
+    }
+    case "rejected":
+      return refuse(store, plan, decision, refusal(update.code, update.message));
+    case "closed": {
+      const view = await findPlan(store, plan);
+      const by = { actor: actorOf(decision), comment: args.comment, ...sourceOf(args) };
+      const state = await endOrphan(store, view, name, by);
+      if (state !== undefined) return { plan, state };
+      return refuse(store, plan, decision, refusal("wrong-state", orphanText(store, view)));
+    }
+    case "unanswered":
+      throw new RequestError(503, {
+        code: "unanswered",
+        message: `the decision on plan ${plan} timed out waiting for a worker; it may still be recorded`,
+        remedy: "check that a worker is running (tenure status), then repeat the command; it counts only once",
+      });
+  }
+}
+
+async function refuse(store: GraphStore, plan: string, decision: Decision, why: Refusal): Promise<never> {
+  const { code, message, remedy } = why;
+  const key = `${plan}/${await updateIdOf(store, plan, decision)}`;
+  const by = { actor: actorOf(decision), ...sourceOf(decision.args) };
+  await store.recordRefusal({ plan, what: decision.name, ...by, code, message, key });
+  throw conflict(code, message, remedy ?? (await remedyOf(store, code, plan)));
+}
+
+/**
+ * A repeat after a lost reply must be the same update, so the id derives from the content, whatever address it comes
+ * from. It also counts the refusals, because Temporal gives the same reply to an update id for ever.
+ */
+async function updateIdOf(store: GraphStore, plan: string, { name, args }: Decision): Promise<string> {
+  const earlier = (await store.approvals(plan)).filter(
+    (entry) => entry.kind === "refusal" && entry.what === name,
+  ).length;
+  const digest = digestOf(canonicalJson({ plan, name, args: { ...args, credential: undefined, address: undefined } }));
+  return `${name}-${digest.slice(0, 32)}-${earlier}`;
+}
+
+async function remedyOf(store: GraphStore, code: string, plan: string): Promise<string | undefined> {
+  if (code === "wrong-digest") return `review the plan and its digest: tenure plan show ${plan}`;
+  const successor = await automaticSuccessor(store, await findPlan(store, plan));
+  if (successor !== undefined) return `its change continues as plan ${successor}: tenure plan show ${successor}`;
+  if (code !== "stale") return (await store.plan(plan))?.plan.isProcedure ? `tenure plan show ${plan}` : undefined;
+  const merge = await mergeInsteadOfRefresh(store, await findPlan(store, plan));
+  return merge === undefined ? `tenure plan refresh ${plan}` : `to ${merge.purpose}: ${merge.command}`;
+}
+
+function windowStart(text: string | undefined): number | undefined {
+  const at = windowTime(text);
+  if (at === undefined || !isOldStart(at, Date.now())) return at;
+  const age = `more than ${String(OLDEST_START_DAYS)} days`;
+  throw badRequest(`--at ${utcText(at)} is in the past by ${age}; correct it, or omit it to start now`);
+}
+
+/** Epoch milliseconds of a time with an offset, or of `+DURATION` from now. */
+function windowTime(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  const now = Date.now();
+  const ahead = text.startsWith("+") ? parseDuration(text.slice(1)) : readInstant(text).getTime() - now;
+  if (ahead === undefined) throw badRequest(`${text}: expected + and ${DURATION_FORM}`);
+  if (ahead < -MAX_DURATION_MS) throw badRequest(`${text} is in the past`);
+  if (now + ahead >= LATEST_TIME) throw badRequest(`${text} is too far in the future`);
+  return now + ahead;
+}

@@ -1,0 +1,10 @@
+import { z } from "zod";
+import { decisionSource } from "../../../../contract/api/identity/views.ts";
+import type { DecisionSource } from "../../../../contract/decision-source.ts";
+
+const sourceSchema = z.object(decisionSource);
+
+/** While there are no users, a plain Temporal client can send any arguments. */
+export function statedSource(args: DecisionSource | undefined): DecisionSource {
+  return sourceSchema.safeParse(args).data ?? {};
+}

@@ -1,0 +1,39 @@
+/** Warns of the held plans that a put contradicts: those that stay approved, and those that it supersedes. */
+import type { PlanRecord } from "../../../../graph/journal/plan-record.ts";
+import type { GraphStore } from "../../../../graph/store.ts";
+import { heldText } from "../../../../plan/approval/approval-window.ts";
+import { namesText } from "../../../../plan/text/value-text.ts";
+import type { CacheContext } from "../../../base/caches.ts";
+import type { Submitter } from "../../commits/superseded.ts";
+import { type Put, contradictedHolds } from "./contradicted-holds.ts";
+import { approvedHold, isHandedOn, isLifted, wasApplied } from "./holds.ts";
+
+export async function differingHoldWarnings(
+  context: CacheContext,
+  put: Put,
+  submitter: Submitter,
+): Promise<readonly string[]> {
+  return (await contradictedHolds(context, put, submitter)).map(({ view, heldFor, differing, isSuperseded }) => {
+    const { plan } = view.plan;
+    const outcome = isSuperseded
+      ? "A plan of these files supersedes it, so that none of its changes is sent"
+      : `To stop it, run: tenure plan withdraw ${plan}`;
+    return `plan ${plan} is held for ${heldFor}, and differs from these files in ${namesText(differing)}. ${outcome}`;
+  });
+}
+
+/** Of the plans of one change, only the last that has a condition is named, and none if the change was sent. */
+export async function supersededHoldWarnings(store: GraphStore, later: PlanRecord): Promise<readonly string[]> {
+  const warnings: string[] = [];
+  for (const { plan } of store.superseded.table.filter(({ by }) => by === later.plan)) {
+    const view = await store.plan(plan);
+    const hold = view && (await approvedHold(store, view));
+    if (hold?.condition === undefined || (await isLifted(store, hold))) continue;
+    if ((await isHandedOn(store, hold.view)) || (await wasApplied(store, hold.view))) continue;
+    warnings.push(
+      `this plan supersedes plan ${plan}, which was approved for ${heldText(hold.window)}. ` +
+        "It does not inherit that condition. To keep it, approve with --at, --until or --hold",
+    );
+  }
+  return warnings;
+}

@@ -1,0 +1,121 @@
+/** Reads what a change depends on besides its own records. No device is contacted. */
+import { haltText } from "../../../../contract/halt-reasons.ts";
+import { PlanState } from "../../../../contract/plan-state.ts";
+import type { PlanView } from "../../../../graph/plans/plan-view.ts";
+import {
+  type Change,
+  type ChangePlan,
+  type Situation,
+  currentPlan,
+  isUndecided,
+} from "../../../../plan/lifecycle/change.ts";
+import { mayBeCarried } from "../../../../plan/lifecycle/lasting-approvals.ts";
+import { lateDevices } from "../../../../plan/lifecycle/late-devices.ts";
+import { awaitedDevices } from "../../../../plan/lifecycle/next-actions.ts";
+import type { Reason } from "../../../../plan/review/reason.ts";
+import { haltReason } from "../../procedures/alerts/halts.ts";
+import { readRun } from "../../procedures/run/procedure-run.ts";
+import { reservedReasons } from "../../procedures/run/reservations.ts";
+import type { RequestContext } from "../../../inventory/request-context.ts";
+import { pausedDeviceReasons } from "../../transactions/paused-writes.ts";
+import { findPlan } from "../find-plan.ts";
+import { notChecked } from "../known-blockers.ts";
+import { planFootprint } from "../plan-footprint.ts";
+import { knownStaleness } from "../staleness/plan-staleness.ts";
+import { unlessPruned } from "../../../base/stored/stored-plan.ts";
+import { unresolvedPartialPlans } from "../../../inventory/transactions/unfinished-plans.ts";
+import { readChange } from "./read-change.ts";
+import { getOrCreate } from "../../../../model/grouped.ts";
+import type { PlanLookup } from "../../../../graph/plans/plan-index.ts";
+
+export interface ObservedChange {
+  readonly change: Change;
+  readonly situation: Situation;
+}
+
+export async function observeChange(context: RequestContext, view: PlanView): Promise<ObservedChange> {
+  const change = await readChange(context.store, view);
+  const now = Date.now();
+  const staleness = new Map<string, readonly Reason[]>();
+  for (const plan of change.plans.filter(dependsOnStaleness)) staleness.set(plan.id, await stalenessOf(context, plan));
+  const halt = await unlessPruned(haltOf(context, currentPlan(change)));
+  return { change, situation: { now, staleness, halt, obstacles: await obstaclesOf(context, change, now) } };
+}
+
+/** The plan of a late device is not replaced before its start. */
+function dependsOnStaleness(plan: ChangePlan): boolean {
+  return isUndecided(plan) && plan.approvals.length > 0 && (plan.lateDevice === undefined || !mayBeCarried(plan));
+}
+
+async function stalenessOf(context: RequestContext, { id, changed }: ChangePlan): Promise<readonly Reason[]> {
+  const reasons = await knownStaleness(context, await findPlan(context.store, id)).catch(notChecked);
+  // A plan that has started meanwhile differs from the state by its own change.
+  if ((await findPlan(context.store, id)).changed !== changed) return [];
+  return reasons.filter(({ code }) => code !== "not-checked");
+}
+
+async function haltOf({ store }: RequestContext, { id, state }: ChangePlan): Promise<Situation["halt"]> {
+  const view = state === PlanState.applying ? await store.plan(id) : undefined;
+  const run = view?.plan.isProcedure ? await readRun(store, view) : undefined;
+  const reason = run && (await haltReason(store, run));
+  return reason && { needs: reason === "approval" ? "approval" : "attention", message: `it ${haltText(reason)}` };
+}
+
+async function obstaclesOf(context: RequestContext, change: Change, now: number): Promise<ReadonlyMap<string, string>> {
+  const obstacles = new Map<string, string>();
+  for (const partial of change.plans) {
+    const due = lateDevices(change, partial, now).filter(({ catchUp }) => catchUp.kind === "due");
+    const ids = due.map(({ id }) => id);
+    const earlier = await earlierChanges(context, partial, ids);
+    for (const { id, name } of due) {
+      const [blocker] = [
+        ...(await pausedDeviceReasons(context.store, [id])),
+        ...(await reservedReasons(context, undefined, [id])),
+      ];
+      const first = earlier.get(id);
+      if (blocker !== undefined) obstacles.set(id, blocker.message);
+      else if (first !== undefined) obstacles.set(id, `${name} gets plan ${first} first`);
+    }
+  }
+  return obstacles;
+}
+
+/** A device gets its changes in the order of their plans. Returns the oldest plan that each device still waits for. */
+async function earlierChanges(
+  context: RequestContext,
+  partial: ChangePlan,
+  devices: readonly string[],
+): Promise<ReadonlyMap<string, string>> {
+  const found = new Map<string, string>();
+  if (devices.length === 0) return found;
+  const byDevice = await partialPlansByDevice(context);
+  const awaited = new Map<PlanView, ReadonlySet<string>>();
+  for (const id of devices)
+    for (const view of byDevice.get(id) ?? []) {
+      if (view.plan.plan === partial.id) break;
+      if (!awaited.has(view))
+        awaited.set(view, new Set(awaitedDevices(await readChange(context.store, view), Date.now())));
+      if (awaited.get(view)?.has(id) !== true) continue;
+      found.set(id, view.plan.plan);
+      break;
+    }
+  return found;
+}
+
+type PlansByDevice = ReadonlyMap<string, readonly PlanView[]>;
+
+const partialPlans = new WeakMap<PlanLookup, { readonly version: number; readonly byDevice: PlansByDevice }>();
+
+/** Oldest first. Each of many pending changes asks, so it is built once for each version of the index. */
+async function partialPlansByDevice(context: RequestContext): Promise<PlansByDevice> {
+  const index = await context.store.planIndex();
+  const { version } = index;
+  const known = partialPlans.get(index);
+  if (known?.version === version) return known.byDevice;
+  const byDevice = new Map<string, PlanView[]>();
+  for (const view of await unresolvedPartialPlans(context.store))
+    for (const id of (await unlessPruned(planFootprint(context, view.plan)))?.devices ?? [])
+      getOrCreate(byDevice, id, () => []).push(view);
+  partialPlans.set(index, { version, byDevice });
+  return byDevice;
+}

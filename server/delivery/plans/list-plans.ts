@@ -1,0 +1,80 @@
+import type { PlanFilter } from "../../../contract/api/plans/requests.ts";
+import type { PlanSummary } from "../../../contract/api/plans/views.ts";
+import type { PlanView } from "../../../graph/reads.ts";
+import { findDevices } from "../../inventory/devices/find-device.ts";
+import type { RequestContext } from "../../inventory/request-context.ts";
+import { planLine } from "./plan-detail.ts";
+import { type Grouping, readKeys } from "../../base/stored/groups/grouped-plans.ts";
+import { candidatePlans, plansBy } from "../../base/stored/groups/plans-by.ts";
+import { BY_AUTHOR, BY_DEVICE, BY_SERVICE } from "../../base/stored/groups/groupings.ts";
+import { inCreationOrder } from "../../../graph/plans/plan-view.ts";
+import { inGroups } from "../../base/in-groups.ts";
+import { OPEN_PLAN_STATES, type PlanState } from "../../../contract/plan-state.ts";
+import { changeReader } from "./lifecycle/change-views.ts";
+
+type ListedClass = PlanState | "all";
+
+/** A plan must have one of the keys. */
+interface Criterion {
+  readonly grouping: Grouping;
+  readonly keys: ReadonlySet<string>;
+  /** For a plan whose documents cannot be read. */
+  readonly recordedKeys?: (view: PlanView) => readonly string[];
+}
+
+/** Oldest first. */
+export async function listPlans(context: RequestContext, filter: PlanFilter): Promise<readonly PlanSummary[]> {
+  const { state, limit = Infinity } = filter;
+  const classes: readonly ListedClass[] = state === "open" ? OPEN_PLAN_STATES : [state ?? "all"];
+  const criteria = await criteriaOf(context, filter);
+  const found = await Promise.all(classes.map((among) => newestMatches(context, among, criteria, limit)));
+  const read = changeReader(context);
+  return inGroups(inCreationOrder(found.flat()).slice(-limit), (view) => planLine(context, view, read));
+}
+
+export async function countPlans(context: RequestContext, device: string | undefined): Promise<number> {
+  const [criterion] = await criteriaOf(context, { device });
+  if (criterion === undefined) return (await context.store.planIndex()).classes.count("all");
+  return (await plansBy(context, criterion.grouping)).of(criterion.keys).length;
+}
+
+async function criteriaOf(
+  { store }: RequestContext,
+  { service, device, author }: PlanFilter,
+): Promise<readonly Criterion[]> {
+  const criteria: Criterion[] = [];
+  if (service !== undefined) criteria.push({ grouping: BY_SERVICE, keys: new Set([service]) });
+  if (device !== undefined) {
+    const devices = await findDevices(store, [device]);
+    criteria.push({ grouping: BY_DEVICE, keys: new Set(devices.map(({ name }) => name)) });
+  }
+  if (author !== undefined)
+    criteria.push({ grouping: BY_AUTHOR, keys: new Set([author]), recordedKeys: ({ plan }) => [plan.author] });
+  return criteria;
+}
+
+async function newestMatches(
+  context: RequestContext,
+  among: ListedClass,
+  criteria: readonly Criterion[],
+  limit: number,
+): Promise<readonly PlanView[]> {
+  const [first] = criteria;
+  if (first === undefined) return (await context.store.planIndex()).classes.newest(among, limit);
+  const search = { among, grouping: first.grouping, isWanted: (key: string) => first.keys.has(key) };
+  const found: PlanView[] = [];
+  for await (const view of candidatePlans(context, search)) {
+    if (among !== "all" && view.state !== among) continue;
+    if (await meetsAll(context, view, criteria)) found.push(view);
+    if (found.length === limit) break;
+  }
+  return found;
+}
+
+async function meetsAll(context: RequestContext, view: PlanView, criteria: readonly Criterion[]): Promise<boolean> {
+  for (const { grouping, keys, recordedKeys } of criteria) {
+    const own = (await readKeys(context, grouping, view)) ?? recordedKeys?.(view);
+    if (!own?.some((key) => keys.has(key))) return false;
+  }
+  return true;
+}

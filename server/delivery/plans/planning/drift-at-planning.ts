@@ -1,0 +1,35 @@
+import { ANOTHER_PLAN } from "../../../../plan/finding.ts";
+import type { PlanDirection, PlanSection } from "../../../../plan/documents/plan-document.ts";
+import type { ServerContext } from "../../../inventory/server-context.ts";
+import { hasChangedGoal } from "../staleness/changed-goals.ts";
+import { recordCondition } from "../../../inventory/devices/record-condition.ts";
+
+/**
+ * Ends a device's `in sync` when planning finds drift. Planning reads without a lock, so it never sets `in sync`, and
+ * its read is ignored if another plan is writing the device or has changed its desired state.
+ */
+export async function recordDriftAtPlanning(
+  context: ServerContext,
+  direction: PlanDirection,
+  section: PlanSection,
+): Promise<void> {
+  const { store } = context;
+  const { device, operations, findings, goalBefore, observation } = section;
+  const hasDrift =
+    findings.some((each) => each.kind === "drift" && each.undoes !== ANOTHER_PLAN) ||
+    (direction === "enforce" && operations.length > 0);
+  if (!hasDrift || store.transactions.unresolved(device) !== undefined) return;
+  const known = await store.condition({ kind: "device", id: device }, "InSync");
+  if (known?.status !== "true" || known.describes !== "current") return;
+  const revision = await store.currentRevision();
+  if (await hasChangedGoal(context, { device, goalAfter: goalBefore, revision })) return;
+  await recordCondition(store, {
+    id: device,
+    type: "InSync",
+    status: "false",
+    reason: "Drift",
+    message: "the device differs from its desired configuration",
+    revision,
+    observation,
+  });
+}

@@ -1,0 +1,108 @@
+/**
+ * Whether a device would start with its running configuration.
+ *
+ * A device cannot refuse the save of a worker that has been replaced:
+ * 1. Plan A allows a worker to save, and the worker freezes. Another one finishes A. The device gets `SaveUnanswered`.
+ * 2. Plan B writes. The first worker wakes, and saves B's change.
+ * 3. B is undone, but a reboot would bring it back. So the device gets `NotSaved`.
+ */
+import type { SaveResult } from "../../../contract/transaction-record.ts";
+import type { DeviceLock, SaveReport } from "../../../contract/activities/transaction.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+import type { OpenDevice } from "../../../graph/transactions/transaction-journal.ts";
+import { clearCondition, setCondition } from "../../inventory/transactions/device-conditions.ts";
+import { mayKeepWrite } from "../../inventory/transactions/device-progress.ts";
+
+const NOT_SAVED = "NotSaved";
+const UNFINISHED = "Unfinished";
+const SAVE_UNANSWERED = "SaveUnanswered";
+const IN_PROGRESS = "InProgress";
+const WORKER_LOST = "WorkerLost";
+const SAVE_REASONS = { failed: "SaveFailed", disabled: "SavingDisabled", unsupported: "SavingUnsupported" } as const;
+
+async function recordSaving(store: GraphStore, device: string, result: SaveResult): Promise<void> {
+  if (result.kind === "saved")
+    await clearCondition(store, device, {
+      type: NOT_SAVED,
+      reason: "Saved",
+      message: "the running configuration was saved",
+    });
+  else
+    await setCondition(store, device, {
+      type: NOT_SAVED,
+      status: "true",
+      reason: SAVE_REASONS[result.kind],
+      message: result.message,
+    });
+}
+
+/** Records the result of a transaction's save, or that it left a write on the device and never came to save it. */
+export async function recordSaveState(store: GraphStore, { record: header, progress }: OpenDevice): Promise<void> {
+  const { device, state, outcome, saving, savesByCommit, reference } = progress;
+  await recordLostSavers(store, progress);
+  if (outcome?.kind === "applied" && saving !== undefined) return recordSaving(store, device, saving);
+  if (state === "intended") return;
+  const present = await store.condition({ kind: "device", id: device }, NOT_SAVED);
+  const isOwn = progress.markedUnsaved === true && present?.reason === UNFINISHED;
+  // The condition of an earlier write outlasts this one.
+  if (present?.status === "true" && !isOwn) return;
+  if (!mayKeepWrite(progress) || savesByCommit === true) return recordUndoneWrite(store, { record: header, progress });
+  await store.transactions.update(header.transaction, { devices: { [device]: { markedUnsaved: true } } });
+  const message = `not saved: what transaction ${header.transaction} wrote may not survive a reboot. To keep it, run: tenure device save ${reference.name}`;
+  await setCondition(store, device, { type: NOT_SAVED, status: "true", reason: UNFINISHED, message });
+}
+
+export async function hasFailedSave(store: GraphStore, id: string): Promise<boolean> {
+  return (await store.condition({ kind: "device", id }, NOT_SAVED))?.reason === SAVE_REASONS.failed;
+}
+
+/** Before a save outside a transaction. It holds the device's lock, so a save that is still open is a lost worker's. */
+export async function recordSaveStart(store: GraphStore, device: string): Promise<void> {
+  const message = await unansweredSave(store, device);
+  if (message === undefined) return;
+  await setCondition(store, device, { type: SAVE_UNANSWERED, status: "true", reason: WORKER_LOST, message });
+}
+
+/** A worker announces such a save after its login, so an attempt that cannot connect sets no condition. */
+export async function recordSaveIntent(store: GraphStore, { device, token }: DeviceLock): Promise<void> {
+  if (!store.locks.holds(token, `device/${device}`)) return;
+  if ((await unansweredSave(store, device)) !== undefined) return;
+  const message = unansweredMessage("a device worker");
+  await setCondition(store, device, { type: SAVE_UNANSWERED, status: "true", reason: IN_PROGRESS, message });
+}
+
+/** A result answers only its own save. The exception is a user's successful one: the user was told to end a lost worker first. */
+export async function recordSaveEnd(store: GraphStore, { device, result, startedBy }: SaveReport): Promise<void> {
+  const open = await store.condition({ kind: "device", id: device }, SAVE_UNANSWERED);
+  const isOwn = startedBy !== undefined && open?.reason === IN_PROGRESS;
+  const isAcknowledged = startedBy === "user" && result.kind === "saved";
+  if (isOwn || isAcknowledged)
+    await clearCondition(store, device, { type: SAVE_UNANSWERED, reason: "Answered", message: "no save is open" });
+  await recordSaving(store, device, result);
+}
+
+async function recordLostSavers(store: GraphStore, { device, savers = [] }: OpenDevice["progress"]): Promise<void> {
+  if (savers.length === 0) return;
+  const message = unansweredMessage([...new Set(savers)].join(" and "));
+  await setCondition(store, device, { type: SAVE_UNANSWERED, status: "true", reason: WORKER_LOST, message });
+}
+
+/** Tenure does not save after an undo, because that would also save other people's changes without an approval. */
+async function recordUndoneWrite(store: GraphStore, { record, progress }: OpenDevice): Promise<void> {
+  const { device, operations, savesByCommit, reference } = progress;
+  const unanswered = operations === 0 || savesByCommit === true ? undefined : await unansweredSave(store, device);
+  if (unanswered === undefined)
+    return clearCondition(store, device, { type: NOT_SAVED, reason: "Recovered", message: "no unsaved write remains" });
+  const message = `a reboot may bring back the undone change of plan ${record.plan}: ${unanswered}. End that process if it is frozen, then run: tenure device save ${reference.name}`;
+  await setCondition(store, device, { type: NOT_SAVED, status: "true", reason: "LateSave", message });
+}
+
+/** The message of the condition, while the device has it. */
+async function unansweredSave(store: GraphStore, id: string): Promise<string | undefined> {
+  const condition = await store.condition({ kind: "device", id }, SAVE_UNANSWERED);
+  return condition?.status === "true" ? condition.message : undefined;
+}
+
+function unansweredMessage(worker: string): string {
+  return `${worker} was allowed to save and reported no result, so its save may arrive at any time`;
+}

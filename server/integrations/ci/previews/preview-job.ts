@@ -1,0 +1,28 @@
+/** What a preview must remember, so that its reviews and later changes can be judged. */
+import type { Checkout } from "../../../../contract/api/ci/commits.ts";
+import type { PullRequest } from "../../../base/forges/forge.ts";
+import { unappliedJobs } from "../branch-history.ts";
+import type { CiContext } from "../ci-context.ts";
+import type { CiJob } from "../ci-log.ts";
+import { authorshipOf } from "../reviews/authorship.ts";
+import { inventoryDigest } from "./outdated.ts";
+
+/** Their jobs may still be waiting for a runner. */
+const RECENT_COMMITS = 20;
+
+export async function previewJob(
+  context: CiContext,
+  job: CiJob,
+  pull: PullRequest,
+  checkout: Checkout,
+): Promise<CiJob> {
+  const unapplied = unappliedJobs(context, job.directory);
+  const earlier = unapplied.filter(({ commit }) => checkout.ancestors.includes(commit.id)).at(-1);
+  return {
+    ...job,
+    ...(await authorshipOf(context, pull, checkout, earlier)),
+    ancestors: [...checkout.ancestors.slice(0, RECENT_COMMITS), ...unapplied.map(({ commit }) => commit.id)],
+    revision: await context.store.currentRevision(),
+    inventory: await inventoryDigest(context.store),
+  };
+}

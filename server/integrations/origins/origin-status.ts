@@ -1,0 +1,81 @@
+import type { OriginStatus } from "../../../contract/api/system/origins.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
+import type { CacheContext } from "../../base/caches.ts";
+import type { BranchKnowledge } from "./branch-readings.ts";
+import { type Changes, changesFromElsewhere } from "./changed-services.ts";
+import { type KnownOrigin, baseCommit, earlyPull } from "./known-origins.ts";
+import { unappliedCommits } from "./unapplied-commits.ts";
+
+const OVERDUE_MS = 60_000;
+const NO_CHANGES: Changes = { changedServices: [], changedDefinitions: [], possibleServices: [] };
+
+export async function originStatus(
+  context: CacheContext,
+  known: KnownOrigin,
+  branch: BranchKnowledge,
+): Promise<OriginStatus> {
+  const { origin, repository, applied, files } = known;
+  const { reading } = branch;
+  const { possibleServices, ...changes } = applied ? await changesFromElsewhere(context, origin, files) : NO_CHANGES;
+  const facts = {
+    origin,
+    applied: applied && {
+      commit: files?.commit ?? { id: applied.commit, url: repository?.forge.commitUrl(applied.commit) },
+      revision: applied.revision,
+      notMerged: isUnmerged(known, branch) || undefined,
+    },
+    unapplied: await unappliedCommits(context, known, reading),
+    ...changes,
+    branch: repository && { name: repository.settings.branch, head: reading?.head, read: reading?.time },
+    unknown: [...unknowns(context, known, branch), ...possibleServiceTexts(possibleServices)],
+  };
+  return { ...facts, state: stateOf(facts) };
+}
+
+/** Until the forge first answers or fails, a status is provisional. */
+export function awaitsFirstReading(known: KnownOrigin, { reading, error }: BranchKnowledge): boolean {
+  const hasBranch = known.repository !== undefined && baseCommit(known) !== undefined;
+  return hasBranch && reading === undefined && error === undefined;
+}
+
+function isUnmerged(known: KnownOrigin, { reading }: BranchKnowledge): boolean {
+  return reading === undefined ? earlyPull(known, known.applied?.commit) !== undefined : !reading.hasBase;
+}
+
+function* unknowns(
+  { store }: CacheContext,
+  known: KnownOrigin,
+  { reading, error }: BranchKnowledge,
+): Generator<string> {
+  if (store.losses.unaccepted !== undefined) yield "stored data was lost";
+  for (const plan of known.damaged) yield `plan ${plan} is partial, and its documents cannot be read`;
+  if (known.applied !== undefined && known.files === undefined)
+    yield "the files of the last applied commit are not recorded; put its directory again, or repeat its job";
+  if (known.repository === undefined) return;
+  if (baseCommit(known) === undefined) yield "no merged commit has had a job; check that CI runs tenure ci apply";
+  else if (error !== undefined) yield `the forge could not be read: ${error}`;
+  else if (reading === undefined) yield "the forge was not read yet";
+  else if (Date.now() - Date.parse(reading.time) > known.repository.settings.pollEvery * 1000 + OVERDUE_MS)
+    yield "the last reading of the branch is overdue; the forge may be slow";
+}
+
+function possibleServiceTexts(names: readonly string[]): readonly string[] {
+  if (names.length === 0) return [];
+  return [
+    `services from single files may belong to this directory, and its last applied commit lacks them: ${namesText(names)}; ` +
+      "put each with its directory, or run tenure service remove SERVICE",
+  ];
+}
+
+function stateOf({
+  applied,
+  unapplied,
+  changedServices,
+  changedDefinitions,
+  unknown,
+}: Omit<OriginStatus, "state">): OriginStatus["state"] {
+  if (unapplied.length > 0) return "behind";
+  if (changedServices.length + changedDefinitions.length > 0) return "changed";
+  if (applied?.notMerged) return "not-merged";
+  return unknown.length > 0 || applied === undefined ? "unknown" : "up-to-date";
+}

@@ -1,0 +1,138 @@
+/** Discovers the service documents of one device. Reads desired state and writes nothing. */
+import type { DiscoveryQuery } from "../../../contract/api/services/requests.ts";
+import type { DeviceDiscovery } from "../../../contract/api/services/views.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+import { appendTo, grouped } from "../../../model/grouped.ts";
+import { withExemptions } from "../../../model/validation/policy.ts";
+import { acceptsLiteral } from "../../../plan/device/secrets/secret-rule.ts";
+import { KINDS } from "../../../resources/families.ts";
+import type { Bridge } from "../../../resources/family.ts";
+import type { BridgeIds } from "../../../resources/mapping/mapping.ts";
+import { bridgesOf, commonIds } from "../../../services/discovery/bridge-ids.ts";
+import { notInvertible } from "../../../services/discovery/definition/definition-candidates.ts";
+import { discoverDevice, knownKinds } from "../../../services/discovery/discover-device.ts";
+import { OtherServices } from "../../../services/discovery/other-services.ts";
+import type { PresentService } from "../../../services/discovery/owners.ts";
+import type { DiscoveryTarget } from "../../../services/discovery/trials.ts";
+import type { DefinitionDocument, ProviderConfig } from "../../../services/documents/document-types.ts";
+import { definitionReader } from "../changes/put-definitions.ts";
+import { providerConfigs } from "../changes/provider-configs.ts";
+import { desiredNow } from "../../inventory/devices/current-desired.ts";
+import { findDevice } from "../../inventory/devices/find-device.ts";
+import { deviceScope } from "../../inventory/devices/import/device-scope.ts";
+import { badRequest, conflict } from "../../base/request-error.ts";
+import type { ServerContext } from "../../inventory/server-context.ts";
+import { getDefinition, storedDefinition } from "./definitions.ts";
+import { breathe } from "../../../runtime/in-turns.ts";
+
+/** What the requests for all devices of a fleet share. */
+interface Snapshot {
+  readonly revision: number;
+  /** By device id. */
+  readonly services: ReadonlyMap<string, readonly PresentService[]>;
+  readonly others: OtherServices;
+  readonly providerConfigs: ReadonlyMap<string, ProviderConfig>;
+  /** Those that were asked for. */
+  readonly definitions: Map<string, DefinitionDocument>;
+  /** By profile. */
+  readonly bridgeIds: Map<string | undefined, BridgeIds>;
+}
+
+export function discoverer(
+  context: ServerContext,
+): (device: string, query: DiscoveryQuery) => Promise<DeviceDiscovery> {
+  const { store } = context;
+  let last: Snapshot | undefined;
+  return async (name, query) => {
+    const kinds = knownKinds(query.kinds, badRequest);
+    if (kinds !== undefined && query.definition !== undefined) throw badRequest("give either kinds or a definition");
+    const record = await findDevice(store, name);
+    const revision = await store.currentRevision();
+    const snapshot = last?.revision === revision ? last : await readSnapshot(store, revision);
+    last = snapshot;
+    const definition = query.definition === undefined ? undefined : await invertible(store, snapshot, query.definition);
+    const desired = await store.desiredDevice(record.id, { revision });
+    const reply = { device: record.name, revision };
+    if (desired === undefined) {
+      const message = "not imported yet. Run: tenure import DEVICE";
+      return { ...reply, proved: [], skipped: [{ kind: "", name: "", reason: "not-imported", message }] };
+    }
+    const profile = context.profileOf(record);
+    const target: DiscoveryTarget = {
+      id: record.id,
+      device: record.name,
+      metadata: record,
+      schema: await context.schemaOf(desired.moduleSet),
+      desired,
+      services: snapshot.services.get(record.id) ?? [],
+      isSecret: (node) => context.isSecret(record, node),
+      acceptsLiteral: (node) => acceptsLiteral(profile.quirks.secrets, node),
+      readRules: profile,
+      quirks: profile.quirks,
+      policy: withExemptions(context.validationPolicy, profile.quirks.exemptions),
+      unmanaged: (await deviceScope(store, record.id))?.unmanaged.map(({ path }) => path),
+    };
+    const fleetBridges = (): Promise<BridgeIds> => bridgesOfFleet(context, snapshot, record.chosenProfile);
+    const { others } = snapshot;
+    const options = { kinds, definition, providerConfigs: snapshot.providerConfigs, fleetBridges, others, breathe };
+    return { ...reply, ...(await discoverDevice(target, options)) };
+  };
+}
+
+/** Reads all devices of the profile, so that a bridge gets the same ID whichever of them are searched. */
+async function bridgesOfFleet(
+  context: ServerContext,
+  { revision, services, bridgeIds }: Snapshot,
+  profile: string | undefined,
+): Promise<BridgeIds> {
+  const known = bridgeIds.get(profile);
+  if (known !== undefined) return known;
+  const { store } = context;
+  const bridges: (readonly Bridge[])[] = [];
+  for (const record of (await store.devices()).filter(({ chosenProfile }) => chosenProfile === profile)) {
+    await breathe();
+    const desired = await store.desiredDevice(record.id, { revision });
+    if (desired === undefined) continue;
+    const schema = await context.schemaOf(desired.moduleSet);
+    const readRules = context.profileOf(record);
+    bridges.push(bridgesOf({ schema, readRules, desired, services: services.get(record.id) ?? [] }));
+  }
+  const ids = commonIds(bridges.flat());
+  bridgeIds.set(profile, ids);
+  return ids;
+}
+
+async function invertible(
+  store: GraphStore,
+  { revision, definitions }: Snapshot,
+  name: string,
+): Promise<DefinitionDocument> {
+  const known = definitions.get(name);
+  if (known !== undefined) return known;
+  const { document } = await getDefinition(store, name, { revision });
+  const definition = storedDefinition(await store.documents.getText(document), name);
+  const why = notInvertible(definition);
+  if (why !== undefined)
+    throw conflict(
+      "not-invertible",
+      `cannot discover instances of ${name}: ${why}`,
+      "write the instances yourself and check them with tenure service put --adopt",
+    );
+  definitions.set(name, definition);
+  return definition;
+}
+
+async function readSnapshot(store: GraphStore, revision: number): Promise<Snapshot> {
+  const services = new Map<string, PresentService[]>();
+  const stored = await store.services({ revision });
+  for (const { name, definition, targets, details } of stored) {
+    const byDevice = grouped(details?.resources ?? [], ({ device }) => device);
+    for (const device of targets) {
+      const resources = byDevice.get(device)?.flatMap((each) => each.resources) ?? [];
+      appendTo(services, device, { name, resources, isResource: KINDS.has(definition.name) });
+    }
+  }
+  const configs = await providerConfigs(await desiredNow(store));
+  const others = new OtherServices(stored, definitionReader(store));
+  return { revision, services, others, providerConfigs: configs, definitions: new Map(), bridgeIds: new Map() };
+}

@@ -1,0 +1,51 @@
+/** Hides the literal secrets of a stored definition, as a plan's diff does. */
+import type { GraphStore } from "../../../graph/store.ts";
+import { grouped } from "../../../model/grouped.ts";
+import type { DefinitionDocument } from "../../../services/documents/document-types.ts";
+import { documentsOf } from "../../../services/instance-details.ts";
+import { type SecretTest, hideSecrets } from "../../../services/review/document-secrets.ts";
+import { nestedNames } from "../../../services/review/stored-json.ts";
+import { UnknownProfileError } from "../../base/profile-of.ts";
+import { formerSecretTest, secretTest } from "./secret-test.ts";
+import { unlessPruned } from "../../base/stored/stored-plan.ts";
+import type { ServerContext } from "../../inventory/server-context.ts";
+import { storedJson } from "./lifecycle/stored-instance.ts";
+
+export async function withoutLiterals(context: ServerContext, document: unknown): Promise<unknown> {
+  const nested = await (await definitionTexts(context.store))(nestedNames(document));
+  return withSecretTest(context, (test) => hideSecrets([document], nested, test)[0]);
+}
+
+/** With the secrets of all present and former devices. If a profile is missing, every node counts as one. */
+export async function withSecretTest<T>(context: ServerContext, use: (test: SecretTest) => T): Promise<T> {
+  try {
+    const tests = [await secretTest(context, await context.store.devices()), await formerSecretTest(context)];
+    return use((steps) => tests.some((test) => test(steps)));
+  } catch (error) {
+    if (error instanceof UnknownProfileError) return use(() => true);
+    throw error;
+  }
+}
+
+/** Finds the JSON of the named definitions and of all that they nest: given, newest or in use. */
+export async function definitionTexts(
+  store: GraphStore,
+  given: readonly DefinitionDocument[] = [],
+): Promise<(names: readonly string[]) => Promise<readonly unknown[]>> {
+  const stored = grouped(
+    [...(await store.definitions()), ...(await store.services()).flatMap(documentsOf)],
+    ({ name }) => name,
+  );
+  return async (first) => {
+    const names = new Set(first);
+    const found: unknown[] = [];
+    for (const name of names) {
+      const texts = given.filter((each) => each.name === name).map(({ json }) => json);
+      for (const digest of new Set(stored.get(name)?.map(({ document }) => document)))
+        texts.push(await unlessPruned(storedJson(store.documents, digest)));
+      for (const inner of texts.flatMap(nestedNames)) names.add(inner);
+      found.push(...texts);
+    }
+    return found;
+  };
+}

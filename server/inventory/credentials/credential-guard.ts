@@ -1,0 +1,129 @@
+/**
+ * The state of every device credential. A credential is its content: two references to one password share an account,
+ * and one reference may hold different passwords at two sites.
+ */
+import type { LoginAttempt, LoginResult } from "../../../contract/api/credentials/requests.ts";
+import type { LoginPermission } from "../../../contract/api/credentials/views.ts";
+import { type CredentialState, UNTRIED, afterChange, isSuspended } from "./credential-state.ts";
+import { LoginQueue } from "./login-queue.ts";
+
+/** Where a worker finds a credential. */
+export type CredentialSource = Pick<LoginAttempt, "reference" | "site" | "use">;
+
+/** A stored format. */
+export interface CredentialRecord {
+  readonly fingerprint: string;
+  readonly sources: readonly CredentialSource[];
+  readonly state: CredentialState;
+}
+
+interface Credential {
+  fingerprint: string;
+  readonly sources: Map<string, CredentialSource>;
+  readonly queue: LoginQueue;
+}
+
+/** Replaced credentials are remembered, because another worker of the site may still have them. */
+const MAX_REPLACED = 100;
+
+export class CredentialGuard {
+  readonly #byFingerprint = new Map<string, Credential>();
+  readonly #bySource = new Map<string, Credential>();
+  #onChange: (() => void) | undefined;
+
+  /** `onChange` is called when `records` may have changed. */
+  restore(records: readonly CredentialRecord[], onChange: () => void): void {
+    for (const { fingerprint, sources, state } of records) {
+      const credential = this.#create(fingerprint, state);
+      for (const source of sources) this.#link(source, credential);
+    }
+    this.#onChange = onChange;
+  }
+
+  /** Only the credentials that a device has rejected. */
+  records(): readonly CredentialRecord[] {
+    return [...this.#byFingerprint.values()].filter(wasRejected).map(recordOf);
+  }
+
+  ask(attempt: LoginAttempt): Promise<LoginPermission> {
+    return this.#credentialOf(attempt).queue.ask(attempt);
+  }
+
+  report(attempt: LoginAttempt, result: LoginResult): void {
+    // The source may have other content by now.
+    const candidates = [this.#byFingerprint.get(attempt.fingerprint), this.#bySource.get(sourceKey(attempt))];
+    const asked = candidates.find((each) => each?.queue.has(attempt.id));
+    if (asked === undefined && (result === "unknown" || result === "slow")) return;
+    const credential = asked ?? this.#credentialOf(attempt);
+    const isRecorded = wasRejected(credential);
+    credential.queue.report(attempt, result);
+    if (isRecorded || result === "rejected") this.#onChange?.();
+  }
+
+  stateOf(source: CredentialSource): CredentialState {
+    return this.#bySource.get(sourceKey(source))?.queue.state ?? UNTRIED;
+  }
+
+  /** Returns the suspended credentials that it applied to. */
+  allowTrial(matches: (source: CredentialSource) => boolean): readonly CredentialRecord[] {
+    const chosen = [...this.#byFingerprint.values()].filter(
+      ({ queue, sources }) => isSuspended(queue.state) && [...sources.values()].some(matches),
+    );
+    for (const { queue } of chosen) queue.state = { ...queue.state, hasTrial: true };
+    this.#onChange?.();
+    return chosen.map(recordOf);
+  }
+
+  #credentialOf(attempt: LoginAttempt): Credential {
+    const previous = this.#bySource.get(sourceKey(attempt));
+    if (previous?.fingerprint === attempt.fingerprint) return previous;
+    previous?.sources.delete(sourceKey(attempt));
+    const credential = this.#byFingerprint.get(attempt.fingerprint) ?? this.#successor(previous, attempt);
+    if (credential.sources.size === 0) credential.queue.state = afterChange(credential.queue.state);
+    this.#link(attempt, credential);
+    if (previous !== undefined) this.#forgetReplaced();
+    if (previous !== undefined || wasRejected(credential)) this.#onChange?.();
+    return credential;
+  }
+
+  /** New content inherits the rejections: the account at the central server is probably the same. */
+  #successor(previous: Credential | undefined, { fingerprint, reference }: LoginAttempt): Credential {
+    if (previous === undefined) return this.#create(fingerprint, UNTRIED);
+    if (!reference.startsWith("command:") || previous.sources.size > 0)
+      return this.#create(fingerprint, { ...previous.queue.state, changes: 0 });
+    // One-time passwords must share one queue.
+    this.#byFingerprint.delete(previous.fingerprint);
+    previous.fingerprint = fingerprint;
+    this.#byFingerprint.set(fingerprint, previous);
+    return previous;
+  }
+
+  #create(fingerprint: string, state: CredentialState): Credential {
+    const credential: Credential = { fingerprint, sources: new Map(), queue: new LoginQueue(state) };
+    this.#byFingerprint.set(fingerprint, credential);
+    return credential;
+  }
+
+  #link({ reference, site, use }: CredentialSource, credential: Credential): void {
+    const source = { reference, site, use };
+    credential.sources.set(sourceKey(source), source);
+    this.#bySource.set(sourceKey(source), credential);
+  }
+
+  #forgetReplaced(): void {
+    const replaced = [...this.#byFingerprint.values()].filter(({ sources }) => sources.size === 0);
+    for (const { fingerprint } of replaced.slice(0, -MAX_REPLACED)) this.#byFingerprint.delete(fingerprint);
+  }
+}
+
+export function sourceKey({ reference, site, use }: CredentialSource): string {
+  return JSON.stringify([reference, site, use]);
+}
+
+function wasRejected({ queue: { state } }: Credential): boolean {
+  return state.rejectedBy.length > 0 || state.broken.length > 0;
+}
+
+function recordOf({ fingerprint, sources, queue }: Credential): CredentialRecord {
+  return { fingerprint, sources: [...sources.values()], state: queue.state };
+}

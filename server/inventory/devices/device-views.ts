@@ -1,0 +1,95 @@
+import type { DeviceView, SyncState } from "../../../contract/api/devices/views.ts";
+import { formatAddress } from "../../../contract/device-reference.ts";
+import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
+import type { ConditionView } from "../../../graph/reads.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+import { grouped } from "../../../model/grouped.ts";
+import { SECRET_UNCONFIRMED } from "./behaviour/unconfirmed-secrets.ts";
+import { failedReads } from "./reach.ts";
+import { unrecordedChecks } from "../disk/skipped-checks.ts";
+
+export const IN_SYNC = "InSync";
+export const NEEDS_ATTENTION: readonly string[] = ["Quarantined", "NotSaved", SECRET_UNCONFIRMED];
+
+/** Devices with their sync status, in the order given. */
+export async function deviceViews(store: GraphStore, devices: readonly DeviceRecord[]): Promise<readonly DeviceView[]> {
+  const newest = await store.newestRevisions();
+  const all = await store.conditions();
+  const conditions = new Map(
+    all
+      .filter((condition) => condition.type === IN_SYNC && condition.subject.kind === "device")
+      .map((condition) => [condition.subject.kind === "device" ? condition.subject.id : "", condition]),
+  );
+  // A pending commit can look like the desired configuration and still roll back.
+  for (const { type, status, subject } of all)
+    if (type === "Quarantined" && status === "true" && subject.kind === "device") conditions.delete(subject.id);
+  for (const { id } of devices) if (store.transactions.unresolved(id) !== undefined) conditions.delete(id);
+  if (store.losses.unaccepted !== undefined) conditions.clear();
+  const isUnrecorded = unrecordedChecks(store);
+  for (const [id, { status }] of conditions) if (status === "true" && isUnrecorded(id)) conditions.delete(id);
+  const attention = grouped(
+    all.filter(({ type, status }) => status === "true" && NEEDS_ATTENTION.includes(type)),
+    ({ subject }) => (subject.kind === "device" ? subject.id : ""),
+  );
+  const failed = failedReads(all);
+  return devices.map((device) => ({
+    ...viewOf(device, syncState(newest.get(device.id), conditions.get(device.id), failed.has(device.id))),
+    readError: failed.get(device.id),
+    attention: attention.get(device.id)?.map(({ type }) => type),
+  }));
+}
+
+export async function deviceView(store: GraphStore, device: DeviceRecord): Promise<DeviceView> {
+  const [view] = await deviceViews(store, [device]);
+  if (view === undefined) throw new RangeError("one device gives one view");
+  return view;
+}
+
+function viewOf(device: DeviceRecord, sync: SyncState): DeviceView {
+  return {
+    id: device.id,
+    name: device.name,
+    labels: device.labels,
+    variables: device.variables,
+    providerConfigRef: device.providerConfigRef,
+    ...(device.commitClass === "read-only" && { isReadOnly: true }),
+    provider: device.provider,
+    address: formatAddress(device),
+    credentials: device.credentials,
+    hostKey: device.hostKey,
+    profile: {
+      name: device.profile ?? device.chosenProfile,
+      chosen: device.profile === undefined ? "announced" : "named",
+      for: device.profileFor,
+    },
+    moduleSet: device.moduleSet,
+    state: device.state,
+    sync,
+  };
+}
+
+/** A check of an older revision, or a match before a failed read, is reported as `last`, never as the present status. */
+function syncState(newest: number | undefined, condition: ConditionView | undefined, readFailed: boolean): SyncState {
+  if (newest === undefined) return { kind: "not-imported" };
+  if (condition === undefined || condition.status === "unknown")
+    return { kind: "unchecked", desired: newest, last: undefined };
+  const { time: since, message, status, describes } = condition;
+  if (describes !== "current") {
+    const last = { kind: status === "true" ? "in-sync" : "drift", revision: describes.revision, since } as const;
+    return { kind: "unchecked", desired: newest, last };
+  }
+  const revision = condition.revision ?? newest;
+  if (status === "true" && readFailed)
+    return { kind: "unchecked", desired: newest, last: { kind: "in-sync", revision, since }, readFailed };
+  return status === "true" ? { kind: "in-sync", revision, since } : { kind: "drift", revision, since, message };
+}
+
+/** Names by id. A removed device keeps its name, unless another one has taken it. */
+export async function deviceNames(store: GraphStore): Promise<ReadonlyMap<string, string>> {
+  const all = await store.everyDevice();
+  const taken = new Map<string, number>();
+  for (const { name } of all) taken.set(name, (taken.get(name) ?? 0) + 1);
+  return new Map(
+    all.filter(({ name, state }) => state !== "removed" || taken.get(name) === 1).map(({ id, name }) => [id, name]),
+  );
+}

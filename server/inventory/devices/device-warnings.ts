@@ -1,0 +1,44 @@
+/** The warnings that are true of every plan for a device. */
+import type { DeviceDetail } from "../../../contract/api/devices/views.ts";
+import { isStoreError } from "../../../graph/store-error.ts";
+import { NOT_SAVED, NO_ROLLBACK, WEAK_TRANSPORTS, unknownManagement } from "../../../plan/text/device-limits.ts";
+import type { CacheContext } from "../../base/caches.ts";
+import { readHeader, sectionFacts } from "../../base/stored/plan-document.ts";
+import { planSubject } from "../../base/stored/plan-subject.ts";
+
+const SEARCHED_PLANS = 200;
+
+export async function withDeviceWarnings(context: CacheContext, detail: DeviceDetail): Promise<DeviceDetail> {
+  const { commitClass, discovery, tls } = detail;
+  const warnings = [
+    ...(commitClass === "direct" ? [NO_ROLLBACK.text] : []),
+    ...(commitClass !== "read-only" && discovery?.saved === false ? [NOT_SAVED.text] : []),
+    ...WEAK_TRANSPORTS.flatMap(([mode, text]) => (tls?.mode === mode ? text : [])),
+    ...(await managementWarnings(context, detail).catch(unlessDamaged)),
+  ];
+  return warnings.length === 0 ? detail : { ...detail, warnings };
+}
+
+/** Only planning knows the session's address and user, so this is the finding of the last plan with operations for the device. */
+async function managementWarnings(context: CacheContext, { id, name }: DeviceDetail): Promise<readonly string[]> {
+  let searched = 0;
+  for (const { plan } of (await context.store.planIndex()).classes.newestFirst("with-operations")) {
+    searched += 1;
+    if (searched > SEARCHED_PLANS) break;
+    if (!(await planSubject(context, plan)).devices.includes(name)) continue;
+    const section = (await readHeader(context.store, plan.digest)).sections[name];
+    const facts = section === undefined ? undefined : await sectionFacts(context, section);
+    if (facts?.device !== id || facts.operations === 0) continue;
+    const { text } = unknownManagement(facts.unidentified);
+    return facts.unidentified.length === 0
+      ? []
+      : [`${text}; check that each plan keeps management access (found by plan ${plan.plan})`];
+  }
+  return [];
+}
+
+/** A pruned or damaged plan must not hide the device. */
+function unlessDamaged(error: unknown): readonly string[] {
+  if (isStoreError(error) && error.code.startsWith("document-")) return [];
+  throw error;
+}

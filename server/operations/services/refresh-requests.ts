@@ -1,0 +1,120 @@
+/** `service refresh` and `service upgrade`: choose the instances and start a put without files. */
+import type { StartedSubmission } from "../../../contract/api/common.ts";
+import type { RefreshServicesRequest, UpgradeServicesRequest } from "../../../contract/api/services/requests.ts";
+import type { SubmissionDocument } from "../../../contract/documents.ts";
+import { canonicalJson } from "../../../graph/canonical-json.ts";
+import type { Diagnostic } from "../../../model/diagnostic.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
+import type { ServiceState } from "../../../services/desired-state.ts";
+import { type OutdatedReason, remedyCommand } from "../../../services/inputs/outdated-reason.ts";
+import { isResource } from "../../../services/inputs/stored-text.ts";
+import {
+  type ChangeContext,
+  type ChangeRequest,
+  requestedRepair,
+  startChange,
+} from "../../delivery/changes/start-change.ts";
+import { badRequest, notFound } from "../../base/request-error.ts";
+import { findServices } from "../../intent/services/service-views.ts";
+import { definitionVersions } from "../../intent/services/lifecycle/definition-versions.ts";
+import { outdatedServices, writtenTargets } from "../../intent/services/lifecycle/outdated-services.ts";
+
+export async function refreshServices(
+  context: ChangeContext,
+  { services: names, allTargets, repair, ...change }: RefreshServicesRequest,
+  actor: string,
+): Promise<StartedSubmission> {
+  const { store } = context;
+  const services = await findServices(store, names);
+  const outdated = await outdatedServices(context, services);
+  const refresh: string[] = [];
+  const unknown: string[] = [];
+  const warnings: Diagnostic[] = [];
+  for (const service of services) {
+    const { name, paused } = service;
+    const reasons = outdated.get(name) ?? [];
+    warnings.push(...reasons.filter(({ remedy }) => remedy !== "refresh").map((each) => staysOutdated(name, each)));
+    if (names === undefined && !reasons.some(({ remedy }) => remedy === "refresh")) {
+      if (service.details?.inputs === undefined) unknown.push(name);
+      continue;
+    }
+    if (names === undefined && paused) warnings.push(leftPaused(name));
+    else refresh.push(name);
+    if ((await writtenTargets(context, service)) === undefined) warnings.push(selectorUnknown(name));
+  }
+  if (unknown.length > 0) warnings.push(inputsUnknown(unknown));
+  return start(
+    context,
+    { refresh, allTargets, repair: requestedRepair(repair, allTargets) },
+    { change, actor },
+    warnings,
+  );
+}
+
+export async function upgradeServices(
+  context: ChangeContext,
+  definition: string,
+  { to: version, services: names, repair, ...change }: UpgradeServicesRequest,
+  actor: string,
+): Promise<StartedSubmission> {
+  const { store } = context;
+  const versions = await definitionVersions(store, definition);
+  const wanted = versions.get(version);
+  if (versions.size === 0)
+    throw notFound(
+      "unknown-definition",
+      `there is no definition ${definition}`,
+      "tenure definition list shows the names",
+    );
+  if (wanted === undefined) {
+    const message = `definition ${definition} has no version ${version}; available: ${[...versions.keys()].sort().join(", ")}`;
+    throw notFound("unknown-definition", message, "put that version first");
+  }
+  const services = await findServices(store, names);
+  const isInstance = (each: ServiceState): boolean => each.definition.name === definition && !isResource(each);
+  const other = names && services.find((each) => !isInstance(each));
+  if (other !== undefined) throw badRequest(`service ${other.name} is not an instance of definition ${definition}`);
+  if (!services.some(isInstance))
+    throw badRequest(
+      `definition ${definition} has no instances; services that nest it follow with tenure service refresh`,
+    );
+  const behind = services.filter((each) => isInstance(each) && each.definition.document !== wanted.document);
+  const paused = new Set(names === undefined ? behind.filter((each) => each.paused) : []);
+  const refresh = behind.filter((each) => !paused.has(each)).map(({ name }) => name);
+  const warnings = [...paused].map(({ name }) => leftPaused(name));
+  return start(context, { refresh, repair, upgrade: { definition, version } }, { change, actor }, warnings);
+}
+
+async function start(
+  context: ChangeContext,
+  fields: Pick<SubmissionDocument, "refresh" | "upgrade" | "allTargets" | "repair">,
+  request: ChangeRequest,
+  warnings: readonly Diagnostic[],
+): Promise<StartedSubmission> {
+  const submission: SubmissionDocument = { format: "tenure-submission/1", files: [], ...fields };
+  const document = await context.store.documents.put(canonicalJson(submission));
+  const started = await startChange(context, { kind: "put", document }, request);
+  return warnings.length === 0 ? started : { ...started, warnings };
+}
+
+function staysOutdated(name: string, reason: OutdatedReason): Diagnostic {
+  return warning("service-outdated", `service ${name} stays outdated: ${reason.message}`, remedyCommand(name, reason));
+}
+
+function leftPaused(name: string): Diagnostic {
+  return warning("service-paused", `service ${name} is paused and is left out`, `tenure service resume ${name}`);
+}
+
+function selectorUnknown(name: string): Diagnostic {
+  const message = `service ${name} was put by an older release that kept no selector, so its devices stay the same`;
+  return warning("service-inputs-unknown", message, "if it has a selector, put its file again");
+}
+
+function inputsUnknown(names: readonly string[]): Diagnostic {
+  const message = `left out, because an older release recorded no inputs: ${namesText(names)}. They may be outdated`;
+  return warning("service-inputs-unknown", message, "put their files again, or refresh them by name");
+}
+
+function warning(code: string, message: string, remedy: string): Diagnostic {
+  return { code, severity: "warning", message, places: [], remedy };
+}
