@@ -1,6 +1,6 @@
 // Who may import whom: the import table of the architecture, one rule a row. test/broken/ tries every pair of folders
 // against these rules, so a rule that matches nothing does not pass unnoticed.
-import { pureFolders, pureNpmPackages, sourceFolders, workflowNpmPackages } from "./scripts/lib/layers.mjs";
+import { pureFolders, pureNpmPackages, serverLayers, sourceFolders, workflowNpmPackages } from "./scripts/lib/layers.mjs";
 
 const pureBesidesWorkflows = pureFolders.filter((folder) => folder !== "workflows");
 const ours = `^(${sourceFolders.join("|")})/`;
@@ -24,6 +24,15 @@ const pureNpm = (name, fromFolders, packages) => ({
   severity: "error",
   from: { path: fromFolders.map((folder) => `^${folder}/`) },
   to: { couldNotResolve: false, pathNot: [ours, ...packages.map((npm) => `(^|/)node_modules/${escape(npm)}/`)] },
+});
+
+/** A file of server/ that is in no layer cannot be imported by one. */
+const serverLayer = (layer, index) => ({
+  name: "server-layers",
+  comment: "A layer of server/ uses only lower layers. Move the caller up, or the part that it needs down.",
+  severity: "error",
+  from: { path: `^server/${layer}/` },
+  to: { path: "^server/", pathNot: folders(serverLayers.slice(0, index + 1).map((each) => `server/${each}`)) },
 });
 
 const apiWithoutSchemas = "^contract/api/(client|protocol|history/revision-blocks)\\.ts$";
@@ -173,6 +182,7 @@ export default {
       [...folders([...pureBesidesWorkflows, "graph", "runtime"]), providerInterfaces],
       "server/ holds the rules. It does not know its callers, the routes and the activities.",
     ),
+    ...serverLayers.map(serverLayer),
     {
       name: "no-frameworks-in-rules",
       comment: "HTTP belongs in api/, and Temporal's SDK in activities/ or behind runtime/temporal/.",

@@ -32,6 +32,9 @@ export const sourceFolders = [
   "test",
 ];
 
+/** The top-level folders of server/, from the lowest. Each may import only those before it. */
+export const serverLayers = ["base", "inventory", "intent", "delivery", "operations", "integrations"];
+
 /** npm packages that pure folders may use: each is pure itself. Adding one is a decision worth a review. */
 export const pureNpmPackages = [
   "saxes",

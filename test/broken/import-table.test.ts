@@ -77,6 +77,13 @@ const VALUE_IMPORTS = [
   ["console/loads-schemas.ts", "contract/api/routes.ts", "clients-load-no-schemas"],
   ["simulator/predicts.ts", "codec/cli/predict/predict.ts", "simulator-knows-no-dialect"],
   ["codec/passes-on.ts", "codec/cli/predict/predict.ts", "simulator-knows-no-dialect"],
+  ["server/base/rises.ts", "server/inventory/target.ts", "server-layers"],
+  ["server/inventory/rises.ts", "server/intent/target.ts", "server-layers"],
+  ["server/intent/rises.ts", "server/delivery/target.ts", "server-layers"],
+  ["server/delivery/rises.ts", "server/operations/target.ts", "server-layers"],
+  ["server/operations/rises.ts", "server/integrations/target.ts", "server-layers"],
+  ["server/integrations/strays.ts", "server/elsewhere/target.ts", "server-layers"],
+  ["server/integrations/descends.ts", "server/base/target.ts", undefined],
   ["client/calls.ts", "contract/api/client.ts", undefined],
 ] as const;
 
