@@ -13,7 +13,8 @@ import { hasStarted } from "./workflow-ahead.ts";
 import { followsEvent } from "../../../graph/clock/event-order.ts";
 import { changedAt } from "../../../graph/plans/plan-view.ts";
 import { recordFact } from "../../../graph/plans/plan-facts.ts";
-import { approvalsOf } from "../plans/lifecycle/read-change.ts";
+import { readChain } from "../plans/lifecycle/read-change.ts";
+import { isApproved } from "../../../plan/lifecycle/change.ts";
 
 export interface Acceptance {
   readonly actor: string;
@@ -30,8 +31,8 @@ export async function handOverPlan(context: RequestContext, view: PlanView, acce
   const { plan, direction, contents } = view.plan;
   const enter = async (state: PlanState, revision?: number): Promise<void> => {
     const reason = state === PlanState.applied ? undefined : REASON;
-    const isApproved = (await approvalsOf(store, plan)).length > 0;
-    if (state === PlanState.withdrawn && isApproved) await recordFact(store, plan, "Interrupted", REASON);
+    if (state === PlanState.withdrawn && isApproved(await readChain(store, view)))
+      await recordFact(store, plan, "Interrupted", REASON);
     await store.recordPlanState({ plan, state, actor, comment: undefined, reason, revision });
   };
   const isApplying = view.state === PlanState.applying;
