@@ -1,5 +1,6 @@
 /** The real server, store and workflows with four simulated devices. Each sequence starts from a copy of one data directory. */
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 import {
   cpSync,
   mkdirSync,
@@ -41,6 +42,8 @@ import { CLI, DEVICES, type Instance, SYNCED } from "./reference.ts";
 import { filesOf } from "./requests.ts";
 import type { Table } from "./tables.ts";
 import { Watchers } from "./watchers.ts";
+import { restoreBackup } from "../../graph/backup/restore-backup.ts";
+import { realFiles } from "../../graph/disk/files.ts";
 
 /** Without TLS, whose handshakes would cost more than the plans. */
 const RESTCONF: DeviceKind = {
@@ -185,6 +188,39 @@ export class Product {
     meanwhile?.();
     this.#server = { running, worker: await startInProcess(this.#folder, running) };
     this.#api = this.as(AUTHOR);
+  }
+
+  /** The server starts again with an empty Temporal. */
+  async loseWorkflows(): Promise<void> {
+    await this.#close();
+    await this.#open();
+  }
+
+  /** The server starts again from a backup of its present data, with an empty Temporal. */
+  async restore(): Promise<void> {
+    const from = `${this.#folder}-backup`;
+    await this.run("/backups", { folder: from });
+    await this.#close();
+    for (const name of ["journal", "graph", "locks"]) rmSync(join(this.#folder, name), { recursive: true });
+    await restoreBackup({ from, dataFolder: this.#folder, files: realFiles, clock: () => new Date(), actor: AUTHOR });
+    rmSync(from, { recursive: true });
+    await this.#open();
+  }
+
+  /** Drops all history that nothing needs. */
+  async prune(): Promise<void> {
+    await this.run("/history/prune", { before: "2999-01-01T00:00:00Z", mode: "prune", key: randomUUID() });
+  }
+
+  /** Makes this user the only member of the group `core`. */
+  async setCoreApprover(name: string): Promise<void> {
+    const policy = { ...POLICY, groups: { ...POLICY.groups, core: [name] } };
+    await this.restart(() => writeFileSync(join(this.#folder, "policy.yaml"), JSON.stringify(policy)));
+  }
+
+  hasRunningWorkflow(id: string): boolean {
+    const execution = this.#server!.running.engine.executions.get(id);
+    return execution !== undefined && execution.end === undefined;
   }
 
   /** Fires the timers that are due, and returns when Tenure has nothing left to do by itself at this time. */

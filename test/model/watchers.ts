@@ -1,10 +1,14 @@
-/** Lets a test run the server's tasks for approved changes and calendars at once, and stop them in between. */
+/** Lets a test run the server's tasks for approved changes, lost workflows and calendars at once, and stop them in between. */
 import { setTimeout as pause } from "node:timers/promises";
 import type { BackgroundTask } from "../../server/base/background/background-task.ts";
 import { Tasks } from "../../server/base/tasks.ts";
 
 /** By task: after a run it does nothing for this many times as long, up to a limit. */
-const REST_FACTORS: Readonly<Record<string, number>> = { "approved-changes": 4, calendars: 0 };
+const REST_FACTORS: Readonly<Record<string, number>> = {
+  "approved-changes": 4,
+  "lost-workflows": 0,
+  calendars: 0,
+};
 const LONGEST_REST_MS = 10_000;
 
 interface Watcher {

@@ -1,4 +1,4 @@
-/** Plan laws 10 to 14. They judge the devices' writes and `status` by the reference model, and use no digest. */
+/** Plan laws 10 to 14, and the laws of a change. They judge the devices' writes and `status` by the reference model, and use no digest. */
 import type { OwedView } from "../../../contract/api/system/views.ts";
 import { type Table, deviceOf, differing } from "../tables.ts";
 import {
@@ -14,6 +14,11 @@ import {
 
 /** What the product says of one change, over all its plans. */
 export interface Report {
+  readonly status: string;
+  /** `tenure status` has one of its plans. */
+  readonly isListed: boolean;
+  /** The ids of the workflows that it should have, and that do not run. */
+  readonly missingWorkflows: readonly string[];
   readonly owed: readonly OwedView[];
   /** The messages of `status`. */
   readonly spoiled: readonly string[];
@@ -37,6 +42,7 @@ export function* writeFaults(model: WeekModel, { place, value }: Write, desired:
   if (change.isCancelled) yield `plan law 11: ${write} was cancelled`;
   if (!model.isApproved(change)) yield `plan law 10: ${write} is outside the time of its approval`;
   if (!model.isOpen(device) && change.exceptedOn !== model.day) yield `plan law 10: ${write} while ${device} is closed`;
+  if (model.paused.has(device)) yield `change law 3: ${write} while ${device} is paused`;
   if (change.hasMissedWindow) yield `plan law 10: ${write} after a missed window`;
   if (change.barred.has(device)) yield `plan law 13: ${write}, although ${change.barred.get(device)}`;
   if (change.isCommitted && ![model.desired[place], desired[place]].includes(value))
@@ -55,6 +61,7 @@ export function* desiredFaults(model: WeekModel, desired: Table<string>): Iterab
 /** What must hold of a change once Tenure has nothing left to do. */
 export function* restFaults(model: WeekModel, change: Change, report: Report): Iterable<string> {
   const faults = [
+    ...statusFaults(model, change, report),
     ...progressFaults(model, change),
     ...approvalFaults(model, change, report),
     ...owedFaults(model, change, report),
@@ -62,12 +69,25 @@ export function* restFaults(model: WeekModel, change: Change, report: Report): I
   for (const fault of faults) yield `${fault} (${change.name})`;
 }
 
+function* statusFaults(model: WeekModel, change: Change, report: Report): Iterable<string> {
+  const { status, isListed, missingWorkflows } = report;
+  const missing = lacking(change);
+  for (const id of missingWorkflows) yield `change law 8: it is ${status}, but ${id} does not run`;
+  if ((status === "applied") !== (missing.length === 0))
+    yield `change law 2: it is ${status}, and lacks [${missing.join()}]`;
+  if (missing.length === 0 || change.isCancelled) return;
+  const isReplaced = (device: string): boolean => model.desired[placeOn(change, device)] !== change.value;
+  if (change.isCommitted && missing.every(isReplaced)) return;
+  if (status === "cancelled") yield "change law 1: nobody has cancelled it";
+  if (!isListed) yield `change law 1: it is ${status}, but status does not list it`;
+}
+
 function* progressFaults(model: WeekModel, change: Change): Iterable<string> {
   const missing = lacking(change);
   if (change.policy === "all-or-nothing" && missing.length > 0 && change.written.size > 0)
     yield `invariant 4: only ${[...change.written].join()} got an all-or-nothing change`;
   if (change.isExcused || change.isCancelled || !model.isApproved(change)) return;
-  const isReady = (device: string): boolean => model.isOpen(device) && !model.down.has(device);
+  const isReady = (device: string): boolean => model.isOpen(device) && model.isAvailable(device);
   for (const device of missing.filter((each) => isReady(each) && !isDisturbed(change, each))) {
     const isTouched = change.touched.has(device);
     if (change.isCommitted && isTouched && hasRolloutEnded(change)) yield `plan law 13: ${device} has not caught up`;
@@ -103,7 +123,7 @@ function* owedFaults(model: WeekModel, change: Change, { owed, state }: Report):
 
 function* entryFaults(model: WeekModel, change: Change, { device, state, message }: OwedView): Iterable<string> {
   const isOver = model.day > change.until;
-  const canBeWritten = model.isOpen(device) && !model.down.has(device);
+  const canBeWritten = model.isOpen(device) && model.isAvailable(device);
   const hasReason = change.disturbed.has(device) || change.isExcused || !model.hasWindows(change);
   const isTrue = { waiting: !isOver && !canBeWritten, expired: isOver, blocked: hasReason }[state];
   if (!isTrue) yield `plan law 14: status says that ${device} is ${state}: ${message}`;

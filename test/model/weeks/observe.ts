@@ -79,11 +79,16 @@ export function plansOf({ plan }: Change, all: readonly PlanSummary[]): ChangePl
   return { whole, late };
 }
 
-export function reportOf({ whole, late }: ChangePlans, { owed = [], spoiled = [] }: StatusView): Report {
+export function reportOf(product: Product, { whole, late }: ChangePlans, view: StatusView): Report {
+  const { openPlans, pendingPlans = [], failedPlans = [], owed = [], spoiled = [] } = view;
   const isOwn = ({ plan }: { readonly plan: string }): boolean =>
     [...whole, ...late].some((each) => each.plan === plan);
   const isWaiting = ({ state }: PlanSummary): boolean => state === "waiting";
+  const { id, status } = whole.at(-1)!.change!;
   return {
+    status,
+    isListed: [...openPlans, ...pendingPlans, ...failedPlans, ...owed, ...spoiled].some(isOwn),
+    missingWorkflows: workflowsOf(id, status, [...whole, ...late]).filter((each) => !product.hasRunningWorkflow(each)),
     owed: owed.filter(isOwn),
     spoiled: spoiled.filter(isOwn).map(({ message }) => message),
     state: whole.at(-1)!.state,
@@ -92,4 +97,11 @@ export function reportOf({ whole, late }: ChangePlans, { owed = [], spoiled = []
       ...late.filter(isWaiting).map(({ devices }) => ({ device: devices[0] })),
     ],
   };
+}
+
+/** Those without which the change would not go on. */
+export function workflowsOf(change: string, status: string, plans: readonly PlanSummary[]): string[] {
+  if (!["scheduled", "applying", "pending"].includes(status)) return [];
+  const open = plans.filter(({ state }) => state === "held" || state === "applying");
+  return [`deliver/${change}`, ...open.map(({ plan }) => `plan/${plan}`)];
 }

@@ -83,7 +83,9 @@ export class WeekModel {
   desired = FIRST_NODES;
   frozenDays: readonly number[] = [];
   readonly down = new Set<string>();
+  readonly paused = new Set<string>();
   readonly changes: Change[] = [];
+  approver = "core-approver";
   readonly windows: Windows;
   #lastValue = 10;
 
@@ -150,10 +152,24 @@ export class WeekModel {
     return groups.every((devices) => days.some((day) => devices.every((device) => this.isOpen(device, day))));
   }
 
+  /** Whether it answers, and may be written. */
+  isAvailable(device: string): boolean {
+    return !this.down.has(device) && !this.paused.has(device);
+  }
+
+  /** The approvals that were given so far no longer count for these devices. */
+  voidApprovals(devices: readonly string[], reason: string): void {
+    for (const change of this.unfinished()) {
+      if (!devicesIn(change).some((device) => devices.includes(device))) continue;
+      change.isExcused = true;
+      for (const device of devices) change.barred.set(device, reason);
+    }
+  }
+
   /** The server was down for the whole window of this day. */
   miss(day: number): void {
     for (const change of this.unfinished().filter((each) => this.isApproved(each, day))) {
-      const awaited = lacking(change).filter((device) => !change.hadTurn.has(device) || !this.down.has(device));
+      const awaited = lacking(change).filter((device) => !change.hadTurn.has(device) || this.isAvailable(device));
       if (!awaited.some((device) => this.isOpen(device, day))) continue;
       // Without a calendar's window, which ends, the start is merely late.
       const endsForAll = awaited.every((device) => this.isOpen(device, day) && this.windowsOf(device) !== undefined);
@@ -176,7 +192,8 @@ export class WeekModel {
       for (const device of lacking(change)) this.#noteDevice(change, device);
       const devices = lacking(change);
       const isDue = this.isApproved(change) && devices.every((device) => this.isOpen(device));
-      const isAborted = change.policy === "all-or-nothing" && isDue && devices.some((each) => this.down.has(each));
+      const stops = (device: string): boolean => this.down.has(device) || (!change.carry && this.paused.has(device));
+      const isAborted = change.policy === "all-or-nothing" && isDue && devices.some(stops);
       const isStale = !change.carry && change.touched.size > 0;
       const isStarted = change.isCommitted && hasRolloutEnded(change);
       const isStranded = !isStarted && !this.hasWindows(change);
@@ -194,6 +211,7 @@ export class WeekModel {
     const own = Object.keys(running).filter((each) => deviceOf(each) === device);
     if (this.down.has(device) || own.some(hasChanged)) change.touched.add(device);
     if (!change.isCommitted || !this.isOpen(device) || !this.isApproved(change)) return;
+    if (this.paused.has(device)) change.touched.add(device);
     change.hadTurn.add(device);
     if (!change.carry) change.barred.set(device, "an ordinary approval has no late devices");
   }

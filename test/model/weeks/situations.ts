@@ -12,7 +12,8 @@ export interface Scene {
   readonly caughtUp: readonly string[];
   /** Tenure replaced its first plan. */
   readonly isReplanned: boolean;
-  readonly hasRestarted: boolean;
+  /** The kinds of the steps during which it was unfinished. */
+  readonly undergone: ReadonlySet<string>;
 }
 
 const isCarried = ({ written, isReplanned }: Scene): boolean => written.length > 0 && isReplanned;
@@ -28,7 +29,7 @@ function isOwed({ model, report }: Scene, state: string): boolean {
 export const SITUATIONS: Readonly<Record<string, (scene: Scene) => boolean>> = {
   "a carried approval is applied": isCarried,
   "a carried approval is applied beside drift": (scene) => isCarried(scene) && hasDrift(scene, scene.written),
-  "a carried approval is applied after a restart": (scene) => isCarried(scene) && scene.hasRestarted,
+  "a carried approval is applied after a restart": (scene) => isCarried(scene) && scene.undergone.has("restart"),
   "a rival plan spoils a lasting approval": ({ report }) => report.waiting.some(({ device }) => device === undefined),
   "an ordinary approval is spoiled": ({ change, report }) => !change.carry && report.spoiled.length > 0,
   "a rollout waits for a device's window": ({ report }) => report.state === "applying",
@@ -41,6 +42,14 @@ export const SITUATIONS: Readonly<Record<string, (scene: Scene) => boolean>> = {
     change.carry &&
     change.isCommitted &&
     lacking(change).some((device) => model.desired[placeOn(change, device)] !== change.value),
+  "an approved change is stale at its start": ({ report }) => report.state === "stale" && report.isListed,
+  "a change is applied after its workflows were lost": ({ written, undergone }) =>
+    written.length > 0 && undergone.has("lose-workflows"),
+  "a late device catches up after a prune": ({ caughtUp, undergone }) => caughtUp.length > 0 && undergone.has("prune"),
+  "a late device catches up after a pause": ({ caughtUp, undergone }) => caughtUp.length > 0 && undergone.has("resume"),
+  "a late device returns after a restore": (scene) => isOwed(scene, "blocked") && scene.undergone.has("restore"),
+  "an approval lapses with its approver": ({ report, undergone }) =>
+    undergone.has("new-approver") && report.status.startsWith("needs-"),
   "a freeze holds a change": ({ model, change, report }) =>
     report.state === "held" && model.isApproved(change) && model.frozenDays.includes(model.day),
   "an exception opens a device": ({ model, written }) => written.some((device) => !model.isOpen(device)),

@@ -23,7 +23,9 @@ export interface ChangeStep {
 /** `pick` chooses among the unfinished changes, from the newest. */
 export type WeekStep =
   | ChangeStep
-  | { readonly kind: "down" | "up"; readonly device: string }
+  | { readonly kind: "down" | "up" | "pause" | "resume"; readonly device: string }
+  /** `new-approver`: another person replaces the one member of the group that approves changes of `core`. */
+  | { readonly kind: "prune" | "restore" | "lose-workflows" | "new-approver" }
   | { readonly kind: "drift"; readonly place: string; readonly isChecked: boolean }
   | { readonly kind: "wait"; readonly days: number }
   /** The server stops, and starts so many days later. It misses the windows in between. */

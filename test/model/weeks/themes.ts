@@ -53,6 +53,8 @@ const anyStep = weighted<WeekStep>(
   [2, record({ kind: constant("restart" as const), days: constantFrom(0, 1, 2, 3) })],
   [1, record({ kind: constant("freeze" as const), startsIn: constantFrom(0, 1), days: constantFrom(1, 3) })],
   [2, record({ kind: constantFrom("except" as const, "cancel" as const), pick: constantFrom(0, 0, 1) })],
+  [3, record({ kind: constantFrom("pause" as const, "resume" as const), device })],
+  [4, record({ kind: constantFrom(...(["prune", "restore", "lose-workflows", "new-approver"] as const)) })],
 );
 
 const days = constantFrom<readonly number[]>([0, 2, 4], [0, 3], [1, 3, 5], [2], [0, 1, 2, 3, 4]);
@@ -126,6 +128,36 @@ const closed = policy.map(
   }),
 );
 
+const upkept = constant<WeekPlan>({
+  windows: {},
+  steps: [
+    down("e2"),
+    change(SB),
+    change(edit("n", "e1"), { startsIn: 1 }),
+    { kind: "prune" },
+    { kind: "lose-workflows" },
+    { kind: "pause", device: "e2" },
+    up("e2"),
+    wait(1),
+    { kind: "resume", device: "e2" },
+  ],
+});
+
+const voided = constant<WeekPlan>({
+  windows: {},
+  steps: [
+    change(edit("n", "core"), { startsIn: 1 }),
+    change(edit("n", "e1"), { startsIn: 1, carry: false, policy: "all-or-nothing" }),
+    drift("e1 v", false),
+    { kind: "new-approver" },
+    wait(1),
+    down("e2"),
+    change(edit("b", "e1", "e2")),
+    { kind: "restore" },
+    up("e2"),
+  ],
+});
+
 /** Any calendars, and a change that must wait for them, for its time or for a device. */
 const pending = record<WeekPlan>({
   windows: anyWindows,
@@ -154,4 +186,7 @@ export function themesOf<Step>(openings: Table<fc.Arbitrary<WeekPlan<Step>>>, st
   return Object.entries(openings).map(([name, opening]) => ({ name, weeks: (round) => weeksOf(opening, step, round) }));
 }
 
-export const WEEK_THEMES = themesOf({ carried, spoiled, late, "too late": tooLate, closed, pending }, anyStep);
+export const WEEK_THEMES = themesOf(
+  { carried, spoiled, late, "too late": tooLate, closed, upkept, voided, pending },
+  anyStep,
+);

@@ -4,7 +4,7 @@ import type { PlanSummary } from "../../../contract/api/plans/views.ts";
 import type { StatusView } from "../../../contract/api/system/views.ts";
 import { setClock } from "../../support/shifted-clock.ts";
 import { tableFaults } from "../laws.ts";
-import { type Product, refusalOf } from "../product.ts";
+import type { Product } from "../product.ts";
 import { filesOf } from "../requests.ts";
 import { deviceOf, devicesOf } from "../tables.ts";
 import { expectNone } from "../trial.ts";
@@ -14,10 +14,12 @@ import { type Change, FIRST_NODES, WeekModel, type Write, placesOf } from "./ref
 import { approvalTerms, changeRequest, freezeCalendar, openingOf, windowCalendars } from "./requests.ts";
 import { situationsIn } from "./situations.ts";
 import type { ChangeStep, WeekStep, Windows } from "./steps.ts";
+import { type Decision, decide } from "./decide.ts";
+import { DEVICES } from "../reference.ts";
 
 /** Longer than the pause after which Tenure tries a late device again. */
 const STEP_MS = 6 * 60_000;
-/** At the end all devices return, and so many days pass. */
+/** At the end all devices return and are resumed, and so many days pass. */
 const LAST_DAYS = 7;
 
 export class Week {
@@ -25,8 +27,8 @@ export class Week {
   readonly situations = new Set<string>();
   readonly #product: Product;
   readonly #model: WeekModel;
-  /** The changes that were unfinished at a restart. */
-  readonly #restarted = new Set<Change>();
+  /** The kinds of the steps during which each change was unfinished. */
+  readonly #undergone = new Map<Change, Set<WeekStep["kind"]>>();
   /** The last line of the transcript about each change. */
   readonly #noted = new Map<Change, string>();
   #plans: readonly PlanSummary[] = [];
@@ -48,6 +50,7 @@ export class Week {
     await this.#putCalendars(windowCalendars(model.windows));
     for (const step of steps) await this.#take(step);
     for (const device of model.down) await this.#take({ kind: "up", device });
+    for (const device of model.paused) await this.#take({ kind: "resume", device });
     if (model.unfinished().length > 0) await this.#take({ kind: "wait", days: LAST_DAYS });
     const { findings } = await this.#product.api.get<CheckView>("/check");
     expectNone(findings.map(({ code, place }) => `tenure check: ${code} at ${place}`));
@@ -63,6 +66,8 @@ export class Week {
       }
       return;
     }
+    for (const change of model.unfinished())
+      this.#undergone.set(change, new Set([...(this.#undergone.get(change) ?? []), step.kind]));
     this.#nextMoment();
     await this.#act(step);
     await this.#judge();
@@ -90,6 +95,21 @@ export class Week {
       case "up":
         model.down[step.kind === "down" ? "add" : "delete"](step.device);
         return this.#product.setDown(step.device, step.kind === "down");
+      case "pause":
+      case "resume":
+        model.paused[step.kind === "pause" ? "add" : "delete"](step.device);
+        return void (await this.#product.api.post(`/devices/${step.device}/${step.kind}`));
+      case "prune":
+        return this.#product.prune();
+      case "lose-workflows":
+        return this.#loseWorkflows();
+      case "restore":
+        model.voidApprovals(DEVICES, "it was approved before a restore");
+        return this.#product.restore();
+      case "new-approver":
+        model.voidApprovals(["core"], `${model.approver} has left the group`);
+        model.approver = `approver-${model.newValue()}`;
+        return this.#product.setCoreApprover(model.approver);
       case "drift":
         return this.#drift(step.place, step.isChecked);
       case "restart":
@@ -125,7 +145,7 @@ export class Week {
     const asked = Object.fromEntries(Object.entries(change.shown).map(([place, old]) => [place, `${old} -> ${value}`]));
     expectNone(tableFaults("plan laws 1 and 3: the review", await reviewOf(this.#product, digest), asked));
     const terms = { digest, ...approvalTerms(change, model.day) };
-    const refusal = await this.#post(`/plans/${plan}/approve`, terms);
+    const refusal = await this.#post({ plan, verb: "approve", body: terms });
     if (refusal === undefined) return void model.changes.push(change);
     const isRight = refusal === "no-window" && !model.hasWindows(change);
     expectNone(!isRight && [`the approval was refused without a reason: ${refusal}`]);
@@ -133,11 +153,8 @@ export class Week {
   }
 
   /** Returns the code of the refusal. */
-  async #post(route: string, body: object): Promise<string | undefined> {
-    const refusal = await this.#product
-      .as("core-approver")
-      .post(route, body)
-      .then(() => undefined, refusalOf);
+  async #post(decision: Omit<Decision, "actor">): Promise<string | undefined> {
+    const refusal = await decide(this.#product, { ...decision, actor: this.#model.approver });
     if (refusal !== undefined) this.transcript.push(`  refused: ${refusal.message}`);
     return refusal?.code;
   }
@@ -152,11 +169,17 @@ export class Week {
 
   async #restart(days: number): Promise<void> {
     const model = this.#model;
-    for (const change of model.unfinished()) this.#restarted.add(change);
     await this.#product.restart(() => {
       for (let missed = 1; missed < days; missed += 1) model.miss(model.day + missed);
       if (days > 0) this.#beginDay(model.day + days);
     });
+  }
+
+  /** A rollout that waits between its batches is not started again. */
+  async #loseWorkflows(): Promise<void> {
+    for (const change of this.#model.unfinished())
+      change.isExcused ||= plansOf(change, this.#plans).whole.some(({ state }) => state === "applying");
+    await this.#product.loseWorkflows();
   }
 
   async #decide(kind: "except" | "cancel", pick: number): Promise<void> {
@@ -167,7 +190,7 @@ export class Week {
     const heldLate = kind === "except" ? late.find(({ state }) => state === "held") : undefined;
     const { plan } = heldLate ?? whole.at(-1)!;
     const body = kind === "except" ? { reason: "an outage" } : {};
-    if ((await this.#post(`/plans/${plan}/${kind}`, body)) !== undefined) return;
+    if ((await this.#post({ plan, verb: kind, body })) !== undefined) return;
     if (kind === "cancel") change.isCancelled = true;
     else change.exceptedOn = this.#model.day;
   }
@@ -212,13 +235,13 @@ export class Week {
   #judgeChange(change: Change, status: StatusView, written: readonly string[]): string[] {
     const model = this.#model;
     const plans = plansOf(change, this.#plans);
-    const report = reportOf(plans, status);
+    const report = reportOf(this.#product, plans, status);
     const owed = report.owed.map(({ device, state, message }) => `${device} is ${state}: ${message}`);
-    const line = `  ${change.name}: ${[statesText(plans), ...owed, ...report.spoiled].join("; ")}`;
+    const line = `  ${change.name} is ${report.status}: ${[statesText(plans), ...owed, ...report.spoiled].join("; ")}`;
     if (this.#noted.get(change) !== line) this.transcript.push(line);
     this.#noted.set(change, line);
     const caughtUp = written.filter((device) => plans.late.some(({ devices }) => devices.includes(device)));
-    const history = { isReplanned: plans.whole.length > 1, hasRestarted: this.#restarted.has(change) };
+    const history = { isReplanned: plans.whole.length > 1, undergone: this.#undergone.get(change) ?? new Set() };
     for (const name of situationsIn({ model, change, report, written, caughtUp, ...history }))
       this.situations.add(name);
     for (const { device, state } of report.owed)

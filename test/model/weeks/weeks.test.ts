@@ -13,7 +13,6 @@ import { type Theme, WEEK_THEMES, type WeekPlan } from "./themes.ts";
 import { Week } from "./week.ts";
 
 const SEED = testSeed();
-const WEEKS = Number(process.env["TENURE_MODEL_WEEKS"] ?? runCount(5, 600));
 const SHRINKS = process.env["TENURE_MODEL_SHRINK"] !== "0";
 
 interface Runner<Step> {
@@ -39,6 +38,8 @@ function testWeeks<Step>(
   KindOfWeek: new (product: Product, windows: Windows) => Runner<Step>,
   situations: readonly string[],
 ): void {
+  // A short run has one week of each theme but the last, whose opening is random.
+  const count = Number(process.env["TENURE_MODEL_WEEKS"] ?? runCount(themes.length - 1, 600));
   /** The situations of each week that has passed. */
   const reached = new Map<string, ReadonlySet<string>>();
 
@@ -50,7 +51,7 @@ function testWeeks<Step>(
     reached.set(title, week.situations);
   }
 
-  for (let number = 0; number < WEEKS; number += 1) {
+  for (let number = 0; number < count; number += 1) {
     const index = number % themes.length;
     const round = Math.floor(number / themes.length);
     const { name, weeks } = themes[index]!;
@@ -63,7 +64,7 @@ function testWeeks<Step>(
       );
       if (!result.failed) return;
       reached.delete(title);
-      const again = `TENURE_MODEL_WEEKS=${WEEKS} npm test -- test/model/weeks --seed ${SEED} -t '${title}$'`;
+      const again = `TENURE_MODEL_WEEKS=${count} npm test -- test/model/weeks --seed ${SEED} -t '${title}$'`;
       throw new Error(
         `Shrunk ${result.numShrinks} times. To repeat: ${again}\n\n${(result.errorInstance as Error).message}`,
       );

@@ -1,11 +1,13 @@
 /** The laws of a procedure. They judge the devices' writes and the procedure's report by the reference model. */
-import { type Place, deviceOf, same } from "../../tables.ts";
+import { type Place, deviceOf, same, type Table } from "../../tables.ts";
 import { type Action, LEAF, type Procedure, type ProcedureModel, hasEnded } from "./reference.ts";
 
 /** What the product says of a procedure. */
 export interface Report {
   readonly state: string;
   readonly reason: string | undefined;
+  /** The ids of the workflows that it should have, and that do not run. */
+  readonly missingWorkflows: readonly string[];
   /** With `each`: the devices of the earlier rounds, and of the later ones. */
   readonly finished: readonly string[];
   readonly notStarted: readonly string[];
@@ -82,6 +84,15 @@ export function* reservationFaults(
   }
 }
 
+/** For a running procedure. A rival that it keeps off its devices must not change their desired state either. */
+export function* desiredFaults(model: ProcedureModel, procedure: Procedure, desired: Table<string>): Iterable<string> {
+  for (const device of model.drained(procedure)) {
+    const place = `${device} ${LEAF.drain}`;
+    if (desired[place] !== procedure.values.drain)
+      yield `change law 3: desired state took ${place} = ${desired[place]} while ${procedure.name} ran`;
+  }
+}
+
 /** What must hold once Tenure has nothing left to do. The model still has the state from before the step. */
 export function* restFaults(model: ProcedureModel, procedure: Procedure, report: Report): Iterable<string> {
   const statusFaults = report.state === "applied" ? appliedFaults : effectFaults;
@@ -118,6 +129,7 @@ function* effectFaults(model: ProcedureModel, procedure: Procedure, report: Repo
 
 function* progressFaults(model: ProcedureModel, procedure: Procedure, report: Report): Iterable<string> {
   const { state, waitsFor, reason } = report;
+  for (const id of report.missingWorkflows) yield `change law 8: it is ${state}, but ${id} does not run`;
   if (state === "applying" && waitsFor === undefined) yield "procedure law 8: it runs, but waits for nothing";
   if (state === "applying" && procedure.order === "cancel") yield "procedure law 8: it was cancelled, but runs";
   if (procedure.isExcused || state === "applied") return;

@@ -5,7 +5,7 @@ import type { Simulator } from "../../../../simulator/simulator.ts";
 import { nodesIn } from "../../notation.ts";
 import type { Product } from "../../product.ts";
 import { type Table, deviceOf, differing } from "../../tables.ts";
-import { lineWrite, reviewOf } from "../observe.ts";
+import { lineWrite, reviewOf, workflowsOf } from "../observe.ts";
 import type { Report } from "./laws.ts";
 import { type Action, LEAF, type ReviewedWrite, type Write } from "./reference.ts";
 
@@ -46,12 +46,14 @@ export async function reviewedWrites(product: Product, digest: string): Promise<
   return writes;
 }
 
-export function reportOf({ state, reason, procedure }: PlanDetail): Report {
+export function reportOf(product: Product, detail: PlanDetail): Report {
+  const { state, reason, procedure, change } = detail;
   const { finished = [], notStarted = [], inEffect = [], steps = [] } = procedure ?? {};
   const present = steps.find((step) => step.state === "waiting" || step.state === "running");
   return {
     state,
     reason,
+    missingWorkflows: workflowsOf(change!.id, change!.status, [detail]).filter((id) => !product.hasRunningWorkflow(id)),
     finished,
     notStarted,
     inEffect: inEffect.flatMap(({ devices, isTemporary }) =>

@@ -31,6 +31,9 @@ export const PROCEDURE_SITUATIONS: Readonly<Record<string, (scene: Scene) => boo
   "a procedure stops at a device that is down": (scene) =>
     stops(scene) && scene.procedure.devices.some((device) => scene.model.down.has(device)),
   "a restart finds a drained device": (scene) => scene.step.kind === "restart" && isDrained(scene),
+  "a prune finds a drained device": (scene) => scene.step.kind === "prune" && isDrained(scene),
+  "lost workflows leave a device drained": (scene) =>
+    scene.step.kind === "lose-workflows" && stops(scene) && isDrained(scene),
   "a cancel leaves a device drained": (scene) => scene.step.kind === "cancel" && stops(scene) && isDrained(scene),
   "the way back drains again": ({ acts }) => acts.map(({ action }) => action).join() === "drain,revert,undrain",
   "onFailure takes the way back": ({ procedure, report, acts }) =>

@@ -21,6 +21,8 @@ export interface ProcedureStep {
 export interface RivalStep extends Pick<ChangeStep, "policy" | "carry"> {
   readonly kind: "rival";
   readonly leaf: string;
+  /** It is approved with `--at`, for the start of the next hour. */
+  readonly isScheduled?: boolean;
   readonly devices: readonly string[];
 }
 
@@ -37,5 +39,6 @@ export type EventStep =
   | { readonly kind: "drift"; readonly place: string; readonly isChecked: boolean }
   /** In a restart, the server is down for these hours. */
   | { readonly kind: "wait" | "restart"; readonly hours: number }
+  | { readonly kind: "prune" | "lose-workflows" }
   /** Until 22:00, when the windows of the next day open. */
   | { readonly kind: "next-day" };

@@ -45,6 +45,7 @@ const anyStep = weighted<Step>(
       devices: constantFrom(["e1"], ["e2"], ["e1", "e2"], ["core", "e2"], [CLI]),
       policy: constantFrom("per-device", "all-or-nothing"),
       carry: sometimes(5),
+      isScheduled: sometimes(3),
     }),
   ],
   [7, record({ kind: constant("continue" as const), pick: constantFrom(0, 0, 1) })],
@@ -61,6 +62,7 @@ const anyStep = weighted<Step>(
   [3, record({ kind: constant("wait" as const), hours: constantFrom(1, 2, 4, 7) })],
   [2, record({ kind: constant("restart" as const), hours: constantFrom(0, 2, 5) })],
   [2, constant({ kind: "next-day" })],
+  [3, record({ kind: constantFrom("prune" as const, "lose-workflows" as const) })],
 );
 
 const CONTINUE: Step = { kind: "continue", pick: 0 };
@@ -142,6 +144,22 @@ const spoiled = constant<WeekPlan<Step>>({
   ],
 });
 
+const upkept = constant<WeekPlan<Step>>({
+  windows: {},
+  steps: [
+    procedure(["e1"], { pauses: { drain: "confirm", change: "confirm" } }),
+    { kind: "rival", leaf: "n", devices: ["e1"], policy: "per-device", carry: false, isScheduled: true },
+    wait(1),
+    rival("v", "e2"),
+    { kind: "prune" },
+    CONTINUE,
+    CONTINUE,
+    procedure(["e2"], { pauses: { drain: "wait" } }),
+    { kind: "lose-workflows" },
+    BACK,
+  ],
+});
+
 const days = constantFrom<readonly number[]>([0, 1, 2, 3], [0, 2], [1, 2]);
 
 /** Any calendars and any procedure. */
@@ -150,4 +168,4 @@ const any = record<WeekPlan<Step>>({
   steps: anyProcedure.map((first) => [first, CONTINUE, NEXT_DAY, CONTINUE, CONTINUE]),
 });
 
-export const PROCEDURE_THEMES = themesOf({ each, closing, back, disturbed, spoiled, any }, anyStep);
+export const PROCEDURE_THEMES = themesOf({ each, closing, back, disturbed, spoiled, upkept, any }, anyStep);

@@ -3,20 +3,29 @@ import type { CheckView } from "../../../../contract/api/history/maintenance.ts"
 import type { PlanDetail } from "../../../../contract/api/plans/views.ts";
 import { setClock } from "../../../support/shifted-clock.ts";
 import { tableFaults } from "../../laws.ts";
-import { type Product, refusalOf } from "../../product.ts";
+import type { Product } from "../../product.ts";
 import { filesOf } from "../../requests.ts";
 import { deviceOf } from "../../tables.ts";
 import { expectNone } from "../../trial.ts";
-import { runningNodes } from "../observe.ts";
+import { runningNodes, desiredNodes } from "../observe.ts";
 import { FIRST_NODES, placesOf } from "../reference.ts";
 import { changeRequest, windowCalendars } from "../requests.ts";
 import type { Windows } from "../steps.ts";
-import { type Act, type Authored, type Report, actFaults, reservationFaults, restFaults } from "./laws.ts";
+import {
+  type Act,
+  type Authored,
+  type Report,
+  actFaults,
+  reservationFaults,
+  restFaults,
+  desiredFaults,
+} from "./laws.ts";
 import { commitsTo, reportOf, reviewedWrites } from "./observe.ts";
 import { DAY, HOUR, LEAF, type Procedure, ProcedureModel, type ReviewedWrite, type Write } from "./reference.ts";
 import { procedureRequest, timeOf } from "./requests.ts";
 import { PROCEDURE_SITUATIONS } from "./situations.ts";
 import type { DecisionStep, EventStep, ProcedureStep, RivalStep, Step } from "./steps.ts";
+import { type Decision, decide } from "../decide.ts";
 
 /** Steps happen at minutes 2, 6, 10 and so on. No timer and no end of a window is then less than two minutes away. */
 const MINUTES = { first: 2, step: 4 };
@@ -94,6 +103,11 @@ export class ProcedureWeek {
         return this.#moveTo(now + step.hours * HOUR);
       case "restart":
         return this.#product.restart(() => this.#moveTo(now + step.hours * HOUR));
+      case "prune":
+        return this.#product.prune();
+      case "lose-workflows":
+        for (const procedure of this.#model.procedures) procedure.isExcused ||= procedure.state === "applying";
+        return this.#product.loseWorkflows();
       case "next-day":
         return this.#moveTo(now - (now % DAY) + DAY + MINUTES.first);
     }
@@ -140,7 +154,9 @@ export class ProcedureWeek {
     const subject = { leaf, devices };
     const answer = await this.#product.submit(...changeRequest({ subject, policy }, value));
     if (answer.kind !== "planned") return this.#notPlanned(devices, answer);
-    const refusal = await this.#approve(answer.plan.plan, step, { digest: answer.plan.digest, carry });
+    const { now } = this.#model;
+    const at = step.isScheduled ? timeOf(now - (now % HOUR) + HOUR) : undefined;
+    const refusal = await this.#approve(answer.plan.plan, step, { digest: answer.plan.digest, carry, at });
     if (refusal === undefined) this.#model.rivals.push({ value, places: new Set(placesOf(subject)) });
     return refusal;
   }
@@ -152,9 +168,9 @@ export class ProcedureWeek {
     return "unreachable";
   }
 
-  async #approve(plan: string, step: ProcedureStep | RivalStep, terms: object): Promise<Refusal> {
+  async #approve(plan: string, step: ProcedureStep | RivalStep, terms: Decision["body"]): Promise<Refusal> {
     const model = this.#model;
-    const refusal = await this.#post(`/plans/${plan}/approve`, terms);
+    const refusal = await this.#post({ plan, verb: "approve", body: terms });
     if (refusal === undefined) return undefined;
     const isRight = refusal === "reserved" ? model.isReserved(step) : !model.areOpen(step.devices);
     expectNone(!isRight && [`the approval was refused without a reason: ${refusal}`]);
@@ -162,11 +178,8 @@ export class ProcedureWeek {
     return refusal;
   }
 
-  async #post(route: string, body: object): Promise<Refusal> {
-    const refusal = await this.#product
-      .as("core-approver")
-      .post(route, body)
-      .then(() => undefined, refusalOf);
+  async #post(decision: Omit<Decision, "actor">): Promise<Refusal> {
+    const refusal = await decide(this.#product, { ...decision, actor: "core-approver" });
     if (refusal !== undefined) this.transcript.push(`  refused: ${refusal.message}`);
     return refusal?.code;
   }
@@ -187,7 +200,7 @@ export class ProcedureWeek {
     const { plan } = procedure;
     const { next = [] } = await this.#product.api.get<PlanDetail>(`/plans/${plan}`);
     const [verb, body, flag] = kind === "back" ? ["continue", { back: true }, " --back"] : [kind, {}, ""];
-    const refusal = await this.#post(`/plans/${plan}/${verb}`, body);
+    const refusal = await this.#post({ plan, verb, body });
     const isOffered = next.some(({ command }) => command === `tenure plan ${verb} ${plan}${flag}`);
     expectNone(isOffered && refusal !== undefined && [`procedure law 7: it offers ${kind}, but refuses it`]);
     if (refusal !== undefined) return refusal;
@@ -209,7 +222,9 @@ export class ProcedureWeek {
     const authored = writes.map((write) => this.#takeOver(write));
     expectNone(tableFaults("running", runningNodes(product), model.running));
     for (const procedure of model.procedures) {
-      const report = reportOf(await product.api.get<PlanDetail>(`/plans/${procedure.plan}`));
+      const report = reportOf(product, await product.api.get<PlanDetail>(`/plans/${procedure.plan}`));
+      if (report.state === "applying" && model.rivals.length > 0)
+        expectNone(desiredFaults(model, procedure, await desiredNodes(product)));
       this.#noteReport(procedure, report);
       expectNone(reservationFaults(procedure, authored, report), restFaults(model, procedure, report));
       const acts = authored.flatMap(({ act }) => (act?.procedure === procedure ? [act] : []));
