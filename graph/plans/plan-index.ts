@@ -11,6 +11,7 @@ import {
   changedAt,
   isAfter,
 } from "./plan-view.ts";
+import type { PlanRecord } from "../journal/plan-record.ts";
 
 /** `written`: applied or partial. */
 export type PlanClass = PlanState | "all" | "written" | "with-operations";
@@ -63,6 +64,12 @@ export class PlanIndex {
 
   refreshes(plan: string): readonly PlanView[] {
     return this.followers(plan).filter((view) => view.plan.followsAs === "refresh");
+  }
+
+  /** The stored plans that it replaces through any number of refreshes, newest first. */
+  refreshed({ follows = "", followsAs }: PlanRecord): readonly PlanView[] {
+    const earlier = followsAs === "refresh" ? this.get(follows) : undefined;
+    return earlier === undefined ? [] : [earlier, ...this.refreshed(earlier.plan)];
   }
 
   /** Its followers, their followers and so on. */

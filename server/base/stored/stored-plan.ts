@@ -88,9 +88,7 @@ export async function isOnlyOnDevices(store: GraphStore, view: PlanView): Promis
 
 /** The plan whose request this one repeats, through any number of refreshes. */
 async function firstPlan(store: GraphStore, plan: PlanRecord): Promise<PlanRecord> {
-  const { follows, followsAs } = plan;
-  const earlier = follows !== undefined && followsAs === "refresh" ? await store.plan(follows) : undefined;
-  return earlier === undefined ? plan : firstPlan(store, earlier.plan);
+  return (await store.planIndex()).refreshed(plan).at(-1)?.plan ?? plan;
 }
 
 /** The original requester. */
@@ -127,8 +125,7 @@ export async function sourceCommit(store: GraphStore, plan: PlanRecord): Promise
 
 /** The authors of the plan's commits, or those of the plan that it refreshes. */
 export async function commitAuthors(store: GraphStore, plan: PlanRecord): Promise<readonly string[]> {
-  const earlier =
-    plan.follows !== undefined && plan.followsAs === "refresh" ? await store.plan(plan.follows) : undefined;
+  const [earlier] = (await store.planIndex()).refreshed(plan);
   return (
     (await sourceCommit(store, plan))?.authors ?? (earlier === undefined ? [] : commitAuthors(store, earlier.plan))
   );

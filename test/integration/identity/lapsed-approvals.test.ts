@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { lapsedApprovals } from "../../../server/delivery/plans/decisions/approver-standing.ts";
 import { planRecord } from "../../support/graph-bodies.ts";
+import { PlanIndex } from "../../../graph/plans/plan-index.ts";
 
 const ANN = { kind: "approval", approver: "ann", groups: ["core"], credential: { kind: "token", id: "t-1" } };
 const BOB = { kind: "approval", approver: "bob", groups: ["edge"] };
@@ -16,7 +17,13 @@ async function lapsed({
   tokens = [],
   step = undefined,
 }) {
-  const store = { approvals: async () => given, plan: async () => undefined, users: { table: { users, tokens } } };
+  const planIndex = async () => new PlanIndex();
+  const store = {
+    approvals: async () => given,
+    planIndex,
+    plan: async () => undefined,
+    users: { table: { users, tokens } },
+  };
   const context = { store, access: { hasUsers: () => users.length > 0 }, approvalPolicy: { groups, rules: [] } };
   const approval = { approvals: 1, author: "may-not-approve", ...needs };
   const plan = planRecord("p-1", { author: "eve", direction: "enforce", approval, step });

@@ -54,8 +54,7 @@ async function wasMissed(store: GraphStore, view: PlanView): Promise<boolean> {
   if (ATTEMPTED.includes(view.state))
     return (await foundDeviceDown(store, view)) || (await unmetHold(store, view)) !== undefined;
   if (hold !== undefined) return true;
-  const { follows = "", followsAs } = view.plan;
-  const earlier = followsAs === "refresh" ? await store.plan(follows) : undefined;
+  const [earlier] = (await store.planIndex()).refreshed(view.plan);
   return earlier !== undefined && wasMissed(store, earlier);
 }
 

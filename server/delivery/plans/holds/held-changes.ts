@@ -103,8 +103,8 @@ async function isAmongReplaced(store: GraphStore, view: PlanView, refreshed: rea
 }
 
 async function refreshedPlans(store: GraphStore, view: PlanView | undefined): Promise<readonly string[]> {
-  const earlier = view?.plan.followsAs === "refresh" ? view.plan.follows : undefined;
-  return earlier === undefined ? [] : [earlier, ...(await refreshedPlans(store, await store.plan(earlier)))];
+  if (view === undefined) return [];
+  return (await store.planIndex()).refreshed(view.plan).map(({ plan }) => plan.plan);
 }
 
 /** Most plans share nothing with a hold, so the history is read last. */

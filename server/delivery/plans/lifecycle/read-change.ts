@@ -1,4 +1,4 @@
-/** Reads a change from the journal. This is the only code that follows the links between its plans. */
+/** Reads a change from the journal. */
 import { isWindowLost } from "../../../../contract/lost-window.ts";
 import { PlanState } from "../../../../contract/plan-state.ts";
 import { followsEvent } from "../../../../graph/clock/event-order.ts";
@@ -20,9 +20,7 @@ export async function approvalsOf(store: GraphStore, plan: string): Promise<read
 
 /** The first plan of the change that is still stored. A revert begins a change of its own. */
 export function firstPlanOf(index: PlanLookup, view: PlanView): PlanView {
-  const { follows = "", followsAs } = view.plan;
-  const earlier = followsAs === "refresh" ? index.get(follows) : undefined;
-  return earlier === undefined ? view : firstPlanOf(index, earlier);
+  return index.refreshed(view.plan).at(-1) ?? view;
 }
 
 /** All plans of the change, oldest first. */

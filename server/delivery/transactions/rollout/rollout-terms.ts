@@ -76,7 +76,9 @@ function writtenDevices(sections: StorePlanRequest["sections"]): ReadonlySet<str
 
 /** The devices that got the change from this plan or from one that it refreshed. */
 async function appliedEarlier(store: GraphStore, plan: string): Promise<ReadonlySet<string>> {
-  const { follows, followsAs } = (await store.plan(plan))?.plan ?? {};
-  const earlier = follows !== undefined && followsAs === "refresh" ? await appliedEarlier(store, follows) : [];
-  return new Set([...earlier, ...(await appliedDevices(store, plan))]);
+  const index = await store.planIndex();
+  const view = index.get(plan);
+  const plans = view === undefined ? [] : [view, ...index.refreshed(view.plan)];
+  const applied = await Promise.all(plans.map((each) => appliedDevices(store, each.plan.plan)));
+  return new Set(applied.flatMap((devices) => [...devices]));
 }

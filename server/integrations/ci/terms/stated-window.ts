@@ -54,8 +54,9 @@ async function jobOfPlan(store: GraphStore, jobs: readonly CiJob[], plan: string
   if (jobs.length === 0) return undefined;
   const job = jobs.find(({ kind, submission = "" }) => kind === "apply" && planOfSubmission(submission) === plan);
   if (job !== undefined) return job;
-  const { follows, followsAs } = (await store.plan(plan))?.plan ?? {};
-  return follows !== undefined && followsAs === "refresh" ? jobOfPlan(store, jobs, follows) : undefined;
+  const view = await store.plan(plan);
+  const [earlier] = view === undefined ? [] : (await store.planIndex()).refreshed(view.plan);
+  return earlier && jobOfPlan(store, jobs, earlier.plan.plan);
 }
 
 /** Why no review counts for a plan that includes these jobs' commits. A window that was approved is a hold already. */
