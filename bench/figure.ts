@@ -36,6 +36,8 @@ export interface BenchOptions extends BenchSizes {
   readonly devices?: number | undefined;
   /** Of the soak. */
   readonly plans?: number | undefined;
+  /** The commit whose build is the peer. */
+  readonly against?: string | undefined;
   /** How often each side is measured; the median counts. */
   readonly runs: number;
   /** Where things are that were fetched for the bench; undefined with the reason in `missing`. */

@@ -28,6 +28,7 @@ import { stateReportFigures } from "./fleet/state-report.ts";
 import { heldFigures } from "./fleet/held.ts";
 import { eachFigures, procedureFigures } from "./fleet/procedures.ts";
 import { toolFigures } from "./fleet/tools.ts";
+import { earlierChangeFigures, earlierHeldFigures } from "./fleet/earlier-commit.ts";
 
 const LARGE_LEAFS = 10_000;
 const SMALL_LEAFS = 100;
@@ -59,6 +60,8 @@ export const fleetBench: Bench = {
     checked: ({ runs }) => checkedChangeFigures(runs),
     "full-table": fullTableFigures,
     held: heldFigures,
+    earlier: (options) => earlierChangeFigures(shapeOf(options, 100, SMALL_LEAFS), options),
+    "earlier-held": earlierHeldFigures,
     procedure: (options) => procedureFigures(shapeOf(options, 10), options.runs),
     each: (options) => eachFigures(shapeOf(options, 200, SMALL_LEAFS)),
     soak: soakFigures,

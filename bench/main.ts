@@ -27,12 +27,13 @@ const BENCHES: readonly Bench[] = [
   cliBench,
 ];
 
-const USAGE = `usage: npm run bench -- NAME [--runs N] [--leafs N] [--items N] [--devices N] [--plans N] [--part PART].. [--json] [--strict]
+const USAGE = `usage: npm run bench -- NAME [--runs N] [--leafs N] [--items N] [--devices N] [--plans N] [--against COMMIT] [--part PART].. [--json] [--strict]
   --runs N     measure each side N times, the median counts (5)
   --leafs N    size of the large document or device
   --items N    size of the large graph
   --devices N  size of the fleet
   --plans N    length of the soak (2000); number of held changes (1000)
+  --against COMMIT  the peer of the parts earlier and earlier-held of fleet
   --part PART  this part only; may be repeated
   --json       the last line only
   --strict     exit 1 when a goal is missed or could not be judged
@@ -56,6 +57,7 @@ async function main(args: readonly string[]): Promise<number> {
       items: { type: "string" },
       devices: { type: "string" },
       plans: { type: "string" },
+      against: { type: "string" },
       part: { type: "string", multiple: true, default: [] },
       json: { type: "boolean", default: false },
       strict: { type: "boolean", default: false },
@@ -91,13 +93,14 @@ async function main(args: readonly string[]): Promise<number> {
     process.stderr.write(USAGE);
     return 2;
   }
-  const { openconfig: openConfig, pyang, ncdiff, missing } = values;
+  const { openconfig: openConfig, pyang, ncdiff, missing, against } = values;
+  const options = { runs, leafs, items, devices, plans, against, openConfig, pyang, ncdiff, missing };
   const figures: Figure[] = [];
   for (const [part, measure] of Object.entries(bench.parts)) {
     if (values.part.length > 0 && !values.part.includes(part)) continue;
     process.stderr.write(`bench: ${name}: ${part} ...\n`);
     try {
-      figures.push(...(await measure({ runs, leafs, items, devices, plans, openConfig, pyang, ncdiff, missing })));
+      figures.push(...(await measure(options)));
     } catch (error) {
       // What other parts found is not lost with it.
       figures.push(missingFigure(`${name}: ${part}`, messageOf(error), "measurable"));

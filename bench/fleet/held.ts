@@ -38,20 +38,33 @@ interface Run {
   readonly plans: number;
 }
 
-export function heldFigures({
-  plans = 1000,
-  devices = Math.ceil(plans / 10),
-}: BenchOptions): Promise<readonly Figure[]> {
+export function heldFigures(options: BenchOptions): Promise<readonly Figure[]> {
+  return withFrozenFleet(options, async (run) => [await holdChanges(run), ...(await waitFigures(run))]);
+}
+
+/** The cost of a wait with all changes held, on the build with this `bin/tenure`. */
+export function idleWithHeldChanges(options: BenchOptions, program: string): Promise<CountedSample> {
+  const measure = async (run: Run): Promise<CountedSample> => {
+    await holdChanges(run);
+    // The work for the last approvals is not idle load.
+    await pause(WAIT_MS);
+    return counted(run.lab, "wait", () => pause(4 * WAIT_MS));
+  };
+  return withFrozenFleet(options, measure, program);
+}
+
+function withFrozenFleet<T>(options: BenchOptions, use: (run: Run) => Promise<T>, program?: string): Promise<T> {
+  const { plans = 1000, devices = Math.ceil(plans / 10) } = options;
   if (devices < 2 || plans < FIFTHS) throw new RangeError("needs at least 2 devices and 5 plans; try --plans 20");
   // One port for each plan, and one for the unrelated change.
   const leafs = (Math.ceil(plans / devices) + 1) * MODELS.plain.leafs;
-  return withFleet({ devices, leafs }, async (lab) => {
+  const freeze = async (lab: FleetLab): Promise<T> => {
     await lab.importAll();
     const api = createApiClient({ dataFolder: join(lab.folder, "data"), actor: "bench" });
     await approve(api, `${DEFINITION}---\n${freezeUntil(lab, "2090-01-01T00:00")}`, "applied");
-    const run = { lab, api, plans };
-    return [await holdChanges(run), ...(await waitFigures(run))];
-  });
+    return use({ lab, api, plans });
+  };
+  return withFleet({ devices, leafs }, freeze, program);
 }
 
 async function holdChanges({ lab, api, plans }: Run): Promise<Figure> {

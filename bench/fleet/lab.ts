@@ -27,6 +27,8 @@ export class FleetLab {
   readonly folder: string;
   readonly devices: readonly FleetDevice[];
   readonly model: FleetModel;
+  /** The CLI that `tenure` runs. */
+  program = launcher;
   /** The value that the shared service last set. */
   mtu = 2000;
   #worker = descendantWith(process.pid, "--role");
@@ -61,7 +63,7 @@ export class FleetLab {
 
   /** Runs `tenure WORDS --json` and returns its output. Throws unless it exits with 0. */
   async tenure(...words: readonly string[]): Promise<string> {
-    const { code, cpu, stdout, stderr } = await runProgram(process.execPath, [launcher, ...words, "--json"]);
+    const { code, cpu, stdout, stderr } = await runProgram(process.execPath, [this.program, ...words, "--json"]);
     this.#commandCpu += cpu;
     if (code !== 0)
       throw new Error(`tenure ${words.join(" ")} exited with ${code}: ${stderr.slice(0, 1000)}${stdout.slice(-2000)}`);
@@ -139,11 +141,11 @@ export function requireMtu(devices: readonly FleetDevice[], mtu: number): void {
 }
 
 /** Runs `tenure up` on a new data directory, which the commands of this process then use. */
-export function withTenure<T>(use: (folder: string, restart: Restart) => Promise<T>): Promise<T> {
+export function withTenure<T>(use: (folder: string, restart: Restart) => Promise<T>, program = launcher): Promise<T> {
   return withFolder(async (folder) => {
     const home = join(folder, "data");
     Object.assign(process.env, { TENURE_HOME: home, BENCH_USERNAME: LOGIN.username, BENCH_PASSWORD: LOGIN.password });
-    const settings = { logFile: join(folder, "tenure.log"), signal: new AbortController().signal };
+    const settings = { logFile: join(folder, "tenure.log"), signal: new AbortController().signal, program };
     let tenure = await startTenure(settings);
     try {
       return await use(folder, async (whileStopped) => {
@@ -157,12 +159,13 @@ export function withTenure<T>(use: (folder: string, restart: Restart) => Promise
   });
 }
 
-/** The devices are added but not imported. */
-export function withFleet<T>(shape: FleetShape, use: (lab: FleetLab) => Promise<T>): Promise<T> {
+/** The devices are added but not imported. `program` is the `bin/tenure` of the build to run. */
+export function withFleet<T>(shape: FleetShape, use: (lab: FleetLab) => Promise<T>, program = launcher): Promise<T> {
   return withTenure(async (folder, restart) => {
     const devices = await startDevices(shape);
     try {
       const lab = new FleetLab(folder, devices, MODELS[shape.model ?? "plain"], restart);
+      lab.program = program;
       await lab.timed("add", () => addDevices(lab, shape));
       const result = await use(lab);
       const { health } = JSON.parse(await lab.tenure("status")) as StatusView;
@@ -171,7 +174,7 @@ export function withFleet<T>(shape: FleetShape, use: (lab: FleetLab) => Promise<
     } finally {
       await Promise.all(devices.map(({ stop }) => stop()));
     }
-  });
+  }, program);
 }
 
 async function addDevices(lab: FleetLab, { provider = "netconf" }: FleetShape): Promise<void> {

@@ -31,17 +31,20 @@ export interface StartTenureOptions {
   readonly signal: AbortSignal;
   /** The data directory has been used before. */
   readonly reopens?: true;
+  /** The `bin/tenure` of another build. */
+  readonly program?: string;
 }
 
 /**
  * Starts `tenure up` on the data folder that this process's TENURE_HOME names, and returns when it answers. Needs: no
  * Tenure runs there, and TEMPORAL_ADDRESS is not set, so that it brings a Temporal server of its own.
  */
-export async function startTenure({ logFile, signal, reopens }: StartTenureOptions): Promise<RunningTenure> {
+export async function startTenure(options: StartTenureOptions): Promise<RunningTenure> {
+  const { logFile, signal, reopens, program = launcher } = options;
   const log = createWriteStream(logFile);
   // A full disk ends the log, not the run.
   log.on("error", () => undefined);
-  const up = await startTiedProcess(process.execPath, [launcher, "up"], { onOutput: (text) => log.write(text) });
+  const up = await startTiedProcess(process.execPath, [program, "up"], { onOutput: (text) => log.write(text) });
   void up.exited.then(() => log.end());
   try {
     const { health } = await firstStatus(up, signal);
