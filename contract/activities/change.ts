@@ -86,8 +86,19 @@ export interface ShownChange {
   readonly author: string;
   readonly approvers: readonly string[];
   readonly plans: readonly ShownChangePlan[];
+  readonly runs: readonly ShownRun[];
   readonly devices: readonly { readonly id: string; readonly name: string; readonly message: string }[];
   readonly deviceCount: number;
+}
+
+export interface ShownRun {
+  readonly plan: string;
+  readonly started: string;
+  readonly actor?: string | undefined;
+  readonly isRetry: boolean;
+  readonly state: string;
+  readonly reason?: string | undefined;
+  readonly workflowUrl?: string | undefined;
 }
 
 export interface ShownChangePlan {

@@ -1,5 +1,5 @@
 /** The one answer to "what has become of this change?". docs/development/life-cycle.md has the table. */
-import { utcText } from "../approval/approval-window.ts";
+import { utcText, commonWindow } from "../approval/approval-window.ts";
 import { reasonsLine } from "../review/reason.ts";
 import { namesText } from "../text/value-text.ts";
 import {
@@ -75,8 +75,14 @@ function statusBeforeStart(change: Change, plan: ChangePlan, situation: Situatio
     if (mayBeCarried(plan) && plan.state === "held") return replanning(plan, situation);
     if (!mayBeCarried(plan)) return needsAttention(plan.facts.stopped ?? `it is stale: ${reasonsLine(staleness)}`);
   }
-  if (plan.state === "held") return { status: "scheduled" };
+  if (plan.state === "held") return { status: "scheduled", reason: startText(plan, situation) };
   return { status: "needs-approval", reason: plan.isAutomatic ? plan.facts.spoiled : undefined };
+}
+
+function startText({ id, approvals }: ChangePlan, { now }: Situation): string {
+  const { start, at = now } = commonWindow(approvals);
+  if (start === "manual") return `until somebody runs: tenure plan apply ${id}`;
+  return at > now ? `not before ${utcText(at)}` : "until its devices may be changed";
 }
 
 /** The plan is stale, and its approvals last. */

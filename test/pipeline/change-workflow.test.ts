@@ -42,6 +42,7 @@ test("an aborted change is failed, and completed after its retry", async () => {
   await device.setNetwork("reachable");
   await site.api.post(`/plans/${plan.plan}/retry`, {});
   await shownAs(plan, "COMPLETED");
+  expect(await details(plan, "Runs:")).toMatch(/started by alice at .*\[aborted\].*\n.*retried by .*\[applied\]/u);
 });
 
 test("a late device is a failed attempt inside a running workflow", async () => {
@@ -68,7 +69,7 @@ test.each([
   await site.imported([name]);
   const plan = await lab.plan(`set ${name} ${ETH0}/mtu 9000`);
   await approve(plan, { at: "+1h" });
-  await details(plan, "scheduled");
+  await details(plan, "**scheduled**, not before 2");
   await cancel(plan);
   await shownAs(plan, "CANCELLED");
   await statusWhen(plan, "cancelled");

@@ -1,6 +1,6 @@
 /** The current details of a change's workflow, for someone who has only Temporal's UI. */
 import { workflowInfo } from "@temporalio/workflow";
-import type { ChangeStep, ShownChange, ShownChangePlan } from "../../contract/activities/change.ts";
+import type { ChangeStep, ShownChange, ShownChangePlan, ShownRun } from "../../contract/activities/change.ts";
 import { scopeOf, scoped } from "../../contract/temporal/temporal-scope.ts";
 import { workflowPath } from "../../contract/temporal/ui-links.ts";
 import { workflowId } from "../../contract/workflows.ts";
@@ -15,17 +15,22 @@ export interface AttemptFacts {
 }
 
 export function changeDetails(change: string, { status, reason, shown }: ChangeStep, attempts: AttemptFacts): string {
-  const { title, author, approvers, plans } = shown;
+  const { title, author, approvers, plans, runs } = shown;
   const paragraphs = [
     `**Change ${change}: ${plain(title)}**`,
     `Status: **${status.replace("-", " ")}**${reason === undefined ? "" : `, ${plain(reason)}`}`,
     `Requested by ${plain(author)}, approved by ${plain(approvers.join(", "))}`,
     plans.map((plan) => planLine(plan, attempts)).join("\n"),
-    deviceLines(shown, attempts).join("\n"),
+    ...titledList("Runs:", runs.map(runLine)),
+    ...titledList("Waiting devices:", deviceLines(shown, attempts)),
     attempts.nextAttempt === undefined ? "" : `Next attempt at ${utcText(attempts.nextAttempt)}`,
     `For details and next steps, run: \`tenure plan show ${plans.at(-1)?.plan ?? change}\``,
   ];
   return paragraphs.filter(Boolean).join("\n\n");
+}
+
+function titledList(title: string, lines: readonly string[]): readonly string[] {
+  return lines.length === 0 ? [] : [title, lines.join("\n")];
 }
 
 function link(text: string, id: string): string {
@@ -38,13 +43,19 @@ function planLine({ plan, state, device }: ShownChangePlan, { errors }: AttemptF
   return `- Plan ${link(plan, workflowId.planAndApply(plan))}${extent}: ${state}${errorText(errors.get(plan))}`;
 }
 
+function runLine({ plan, started, actor, isRetry, state, reason, workflowUrl }: ShownRun): string {
+  const start = `${isRetry ? "retried" : "started"}${actor === undefined ? "" : ` by ${plain(actor)}`}`;
+  const result = workflowUrl === undefined ? state : `[${state}](${workflowUrl})`;
+  const cause = reason === undefined ? "" : `, ${plain(reason)}`;
+  return `- ${plan}, ${start} at ${utcText(Date.parse(started))}: ${result}${cause}`;
+}
+
 function deviceLines({ devices, deviceCount }: ShownChange, { errors }: AttemptFacts): readonly string[] {
   const lines = devices.map(
     ({ id, name, message }) => `- ${plain(name)}: ${plain(message)}${errorText(errors.get(id))}`,
   );
   const more = deviceCount - devices.length;
-  if (lines.length === 0) return [];
-  return ["Waiting devices:", ...lines, ...(more === 0 ? [] : [`- and ${String(more)} more`])];
+  return [...lines, ...(more === 0 ? [] : [`- and ${String(more)} more`])];
 }
 
 function errorText(error: string | undefined): string {

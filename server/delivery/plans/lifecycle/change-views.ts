@@ -32,8 +32,7 @@ export function changeSummary({ change, situation }: ObservedChange): ChangeSumm
 
 export async function changeDetail(context: RequestContext, observed: ObservedChange): Promise<ChangeDetail> {
   const { change } = observed;
-  const runs: PlanRunView[] = [];
-  for (const { id } of change.plans) runs.push(...(await planRuns(context, await findPlan(context.store, id))));
+  const runs = await runsOf(context, change.plans);
   const workflowUrl = isApproved(change) ? await summaryUrl(context, workflowId.deliverChange(change.id)) : undefined;
   return { ...changeSummary(observed), plans: await plansOf(context, change.plans), runs, workflowUrl };
 }
@@ -45,4 +44,10 @@ export async function plansOf({ store }: RequestContext, plans: readonly ChangeP
     views.push({ plan: plan.id, role: roleOf(plan), state: plan.state, device });
   }
   return views;
+}
+
+export async function runsOf(context: RequestContext, plans: readonly ChangePlan[]): Promise<readonly PlanRunView[]> {
+  const runs: PlanRunView[] = [];
+  for (const { id } of plans) runs.push(...(await planRuns(context, await findPlan(context.store, id))));
+  return runs;
 }
