@@ -1,6 +1,12 @@
 // Who may import whom: the import table of the architecture, one rule a row. test/broken/ tries every pair of folders
 // against these rules, so a rule that matches nothing does not pass unnoticed.
-import { pureFolders, pureNpmPackages, serverLayers, sourceFolders, workflowNpmPackages } from "./scripts/lib/layers.mjs";
+import {
+  pureFolders,
+  pureNpmPackages,
+  serverLayers,
+  sourceFolders,
+  workflowNpmPackages,
+} from "./scripts/lib/layers.mjs";
 
 const pureBesidesWorkflows = pureFolders.filter((folder) => folder !== "workflows");
 const ours = `^(${sourceFolders.join("|")})/`;
