@@ -29,6 +29,7 @@ import type { PlanView } from "../../../../graph/reads.ts";
 import type { PlanRecord } from "../../../../graph/journal/plan-record.ts";
 import { readHeader } from "../../../base/stored/plan-document.ts";
 import { readInstant } from "../../../base/read-instant.ts";
+import { isOutOfSpace } from "../../../../graph/disk/free-space.ts";
 
 type Decision =
   | { readonly name: "approve"; readonly args: ApproveArgs }
@@ -92,12 +93,29 @@ export async function decide(context: RequestContext, plan: string, decision: De
   if (judgement.kind === "refused" && !isWrongOpenState(view, judgement))
     return refuse(store, plan, decision, judgement);
 
-  const isCancel = decision.name === Message.cancel;
-  // A running plan can still end partial or stale, which then needs attention. This comes first, so that a crash loses nothing.
-  if (isCancel && view.state === PlanState.applying) await recordFact(store, plan, "Stopped", cancelText(decision));
+  if (decision.name === Message.cancel && view.state === PlanState.applying) return stopRun(context, plan, decision);
   const answer = await send(context, plan, decision);
-  if (await dismisses(store, view, decision)) await recordFact(store, plan, "Cancelled", cancelText(decision));
+  if (await dismisses(store, view, decision))
+    await recordFact(store, plan, "Cancelled", cancelText(decision)).catch(unlessOutOfSpace);
   return answer;
+}
+
+/**
+ * A cancelled run can still end partial or stale, and Tenure must not continue it then. That is recorded first, so
+ * that a crash loses nothing. A full disk must not keep the devices from being undone.
+ */
+async function stopRun(context: RequestContext, plan: string, decision: Decision): Promise<DecisionAnswer> {
+  const { store } = context;
+  const recordStop = (): Promise<void> => recordFact(store, plan, "Stopped", cancelText(decision));
+  await recordStop().catch(unlessOutOfSpace);
+  const answer = await send(context, plan, decision);
+  // If this fails too, the caller must cancel again.
+  if (areLasting(await approvalsOf(store, plan))) await recordStop();
+  return answer;
+}
+
+function unlessOutOfSpace(error: unknown): void {
+  if (!isOutOfSpace(error)) throw error;
 }
 
 /** Whether an accepted decision on a plan that has not started gives its change up. Only a cancel has no record of who did. */
