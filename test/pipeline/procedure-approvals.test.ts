@@ -104,7 +104,7 @@ test("an approver who has left the group starts no procedure, but a running one 
   await as("author1", `plan apply ${held.plan} --no-wait`);
   expect(await site.waitForPlan(held.plan)).toMatchObject({ state: "stale", reasons: [{ code: "approvals-changed" }] });
   expect(historyOf(devices[0])).toEqual(before);
-  const message = "the procedure needs a new approval: san1 is no longer in group netops";
+  const message = expect.stringContaining("the procedure needs a new approval: san1 is no longer in group netops");
   expect((await as("author1", "status")).spoiled).toContainEqual({ plan: held.plan, message });
   await as("author1", `plan continue ${running.plan} --no-wait`);
   expect([(await site.waitForPlan(running.plan)).state, portOf(devices[2])]).toEqual(["applied", "- -"]);

@@ -84,7 +84,9 @@ async function basesOf(store: GraphStore, view: PlanView): Promise<readonly Basi
 /** It may undo each of its own steps. A refresh or a revert also undoes the steps of an earlier procedure. */
 async function procedureBases(store: GraphStore, view: PlanView): Promise<readonly Basis[]> {
   const bases: Basis[] = [];
-  for (const step of (await readRun(store, view))?.plans ?? []) bases.push(...(await stateBefore(store, step)));
+  const mayUndo = isOpen(view) || view.state === PlanState.partial;
+  const run = mayUndo ? await readRun(store, view) : undefined;
+  for (const step of run?.plans ?? []) bases.push(...(await stateBefore(store, step)));
   for (const step of (await requestOf(store, view.plan)).rounds.flatMap(({ steps }) => steps))
     if (step.kind === "change") bases.push(...(await submissionBases(store, step.change)));
   return bases;

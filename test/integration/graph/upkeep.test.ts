@@ -100,7 +100,7 @@ test.each([
   ["a held rollback to the newest revision", 8, "held", {}, false],
   ["a withdrawn rollback", 4, "withdrawn", {}, false],
   ["a stale rollback that is planned again", 4, "stale", { carry: true }, true],
-  ["a stale rollback that is not planned again", 4, "stale", {}, false],
+  ["a stale rollback that a person may refresh", 4, "stale", {}, true],
 ])("a prune stops only for an unfinished change, and names it: %s", async (_, to, state, approval, isKept) => {
   const { service, store } = await lab({ prune: { every: "1d", keepDays: 30 } }, { filled: true });
   await openPlan(store, "p-back", { kind: "rollback", to, devices: "all" }, approval);

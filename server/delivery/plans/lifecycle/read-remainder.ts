@@ -43,7 +43,7 @@ export async function readRemainder(
     );
   }
   const kinds = new Map(results.get(partial.id)?.map(({ device, kind }) => [device, kind]));
-  const contacted = new Set([...parts.sections, ...parts.unreachable].map(({ device }) => device));
+  const contacted = new Set(planScope({ ...parts, body: undefined }).map(({ device }) => device));
   const left = planScope(parts).filter(({ device }) => contacted.has(device) && kinds.get(device) !== "applied");
   if (left.length === 0 && results.size === 1) return undefined;
 

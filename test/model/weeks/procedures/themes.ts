@@ -149,6 +149,7 @@ const upkept = constant<WeekPlan<Step>>({
   steps: [
     procedure(["e1"], { pauses: { drain: "confirm", change: "confirm" } }),
     { kind: "rival", leaf: "n", devices: ["e1"], policy: "per-device", carry: false, isScheduled: true },
+    { kind: "rival", leaf: "v", devices: ["e1"], policy: "per-device", carry: false },
     wait(1),
     rival("v", "e2"),
     { kind: "prune" },
