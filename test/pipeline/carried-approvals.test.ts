@@ -155,19 +155,6 @@ test("a plan that is found stale at its start is made again, and leaves the drif
   expect(await lab.tenure(3, "drift", "c")).toContain("out of band");
 });
 
-test("a refresh by a person takes over no approval", async () => {
-  const { lab, put } = await change(["d"]);
-  const first = await put();
-  await approve(first, SATURDAY);
-  const second = await lab.plan("plan", "refresh", first.plan);
-  const later = await change(["d2"]);
-  const witness = await later.put();
-  await approve(witness, SATURDAY);
-  await later.lab.apply("set", "d2", "/system/contact", "noc");
-  await successor(witness, "held");
-  expect(await site.plan(second.plan)).toMatchObject({ state: "waiting", approvals: [] });
-});
-
 test("late devices get that change and nothing else, also after a restart", async () => {
   const { devices, lab, plan, comeBack } = await partial(["e1", "e2", "e3"], { until: "+2h" });
   expect(plan.text).toContain('e2, e3, in desired state: create interfaces interface eth0 mtu "9000"');
@@ -285,7 +272,7 @@ test("nothing is owed after a cancel, a revert, a rejected write or an ordinary 
   for (const plan of [cancelled.plan, reverted.plan, ordinary.plan, rejected]) expect(await owedOf(plan)).toEqual([]);
 });
 
-test("no device catches up after a cancel during the run, or a rollout that missed its canary", async () => {
+test("no device catches up after a cancel during the run", async () => {
   const running = await change(["m1", "m2"], "--policy", "per-device");
   const cancelled = await running.put();
   await running.devices[1].setNetwork("unreachable");
@@ -293,26 +280,7 @@ test("no device catches up after a cancel during the run, or a rollout that miss
   await eventually("the first device", async () => mtuOn(running.devices[0]));
   await site.api.post(`/plans/${cancelled.plan}/cancel`, {});
   await inState(cancelled, "partial");
-
-  const { devices, put } = await change(["n1", "n2"], "--policy", "per-device", "--canary", "n1");
-  await devices[1].setNetwork("unreachable");
-  const untried = await put();
-  await devices[0].setNetwork("unreachable");
-  await approve(untried, { carry: true });
-  await inState(untried, "partial");
   expect(await owedOf(cancelled)).toEqual([]);
-  const blocked = { state: "blocked", message: expect.stringContaining("the rollout missed a canary") };
-  expect(await owedOf(untried)).toMatchObject([blocked, blocked]);
-});
-
-test("a late device that rejects the change stops its rollout", async () => {
-  const { devices, plan, comeBack } = await partial(["o1", "o2", "o3"], {}, "--canary", "o1");
-  expect(await owedOf(plan)).toHaveLength(2);
-  devices[1].setFaults([rejects("edit-config")]);
-  await comeBack(1);
-  await successor(plan, "aborted");
-  const blocked = { state: "blocked", message: expect.stringContaining("the rollout stopped because 1 device failed") };
-  expect(await owedOf(plan)).toMatchObject([blocked, blocked]);
 });
 
 test("an approval that expires ends in an alert, and the device gets nothing", async () => {

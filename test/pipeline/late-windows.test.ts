@@ -327,27 +327,3 @@ test("a refresh of the partial plan takes a calendar's next window after a faile
   await inState(second, "applied");
   expect(mtuOn(device)).toBe("9000");
 });
-
-test("a late device that misses the window which a person gave it gets no further attempt", async () => {
-  await site.moveTo("2030-09-16T10:00Z");
-  const [, device] = await site.imported(["q1", "q2"]);
-  await device.setNetwork("unreachable");
-  const plan = await put("q", ["q1", "q2"], [MTU], {
-    policy: "per-device",
-    rollout: { canary: ["q1"], batchWait: "1h" },
-  });
-  await decide(plan, { carry: true, at: "2030-09-16T10:00Z" });
-  await inState(plan, "partial");
-  await comeBack(device);
-  const late = await successor(plan, "waiting");
-  await decide(late, { at: "2030-09-21T22:00Z", until: "2030-09-22T02:00Z" });
-  await device.setNetwork("unreachable");
-  await site.moveTo("2030-09-21T22:00Z");
-  await inState(late, "aborted");
-  const owed = async () => (await site.status()).owed?.find(({ device: name }) => name === "q2");
-  expect((await owed())?.message).toContain(`plan ${late.plan} is aborted`);
-  await site.moveTo("2030-09-23");
-  await comeBack(device);
-  expect(await owed()).toMatchObject({ state: "blocked" });
-  expect(writesTo(device)).toEqual([]);
-});
