@@ -46,6 +46,19 @@ test("a change that is stale at its start stays in status until it is dismissed"
   expect(await lab.ok("status")).not.toContain(plan.plan);
 });
 
+test.each([
+  ["f", false, true],
+  ["g", true, false],
+])("the second approval for device %s in one window, with carry %s, warns: %s", async (name, carry, warns) => {
+  await site.imported([name]);
+  const first = await lab.plan(`set ${name} ${ETH0}/mtu 9000`);
+  const second = await lab.plan(`set ${name} /system/contact noc`);
+  const terms = { at: "+1h", until: "+2h", carry };
+  await approve(first, terms);
+  const { notice = "" } = await approve(second, terms);
+  expect(new RegExp(`plan ${first.plan} is also held for ${name}, .* --carry`, "u").test(notice)).toBe(warns);
+});
+
 test("a retry brings a dismissed change back", async () => {
   const [device] = await site.imported(["b"]);
   const plan = await lab.plan(`set b ${ETH0}/mtu 9000`);

@@ -30,6 +30,7 @@ import type { PlanRecord } from "../../../../graph/journal/plan-record.ts";
 import { readHeader } from "../../../base/stored/plan-document.ts";
 import { readInstant } from "../../../base/read-instant.ts";
 import { isOutOfSpace } from "../../../../graph/disk/free-space.ts";
+import { rivalHoldWarning } from "../holds/rival-holds.ts";
 
 type Decision =
   | { readonly name: "approve"; readonly args: ApproveArgs }
@@ -65,9 +66,10 @@ export async function approvePlan(
   const view = await findPlan(context.store, plan);
   const { approval } = view.plan;
   const state = reply.state === PlanState.waiting ? view.state : reply.state;
+  const rival = state === PlanState.held ? await rivalHoldWarning(context, view) : undefined;
   const notices = [
     ...(approval?.author === "may-approve" ? [`policy ${approval.policy} lets authors approve their own plans`] : []),
-    ...removing.map((each) => `Warning: ${each}`),
+    ...[...removing, ...(rival === undefined ? [] : [rival])].map((each) => `Warning: ${each}`),
   ];
   return {
     plan,

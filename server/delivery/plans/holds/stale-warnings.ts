@@ -99,7 +99,12 @@ async function replanAdvice({ store }: HoldContext, view: PlanView): Promise<str
   );
 }
 
-async function staleDevices(context: HoldContext, view: PlanView, writer: PlanParts): Promise<readonly string[]> {
+/** The names of the devices on which the writer would make this plan stale for good. */
+export async function staleDevices(
+  context: HoldContext,
+  view: PlanView,
+  writer: PlanParts,
+): Promise<readonly string[]> {
   const written = [...writer.sections, ...(writer.unreachable ?? [])].map(({ device }) => device);
   if (!(await touchesDevices(context, view.plan, written))) return [];
   const held = await planParts(context.store, view.plan);
