@@ -154,7 +154,7 @@ export function* attemptFaults(
   if (isUncommitted && (hasEffect || detail.state === "applied"))
     yield "plan law 9: the change was applied, but has no revision";
   const offersRefresh = detail.next?.some(({ command }) => command.includes("plan refresh")) === true;
-  if (detail.state === "partial" && offersRefresh === isOwnershipOnly(plan))
+  if (detail.state === "partial" && detail.change?.status !== "pending" && offersRefresh === isOwnershipOnly(plan))
     yield offersRefresh ? "it suggests a refresh, which is refused" : "it does not suggest a refresh";
   const isExcused =
     staleness !== undefined || [undefined, ...plan.devices].some((device) => hasExcuse(network, plan, device));

@@ -1,5 +1,5 @@
 /** The flow on the mocks of GitHub and GitLab, through the API, where a job can send any files. */
-import { expect, test } from "vitest";
+import { expect, test, onTestFinished } from "vitest";
 import type { CiJobView } from "../../../contract/api/ci/views.ts";
 import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import { openForge } from "../../../server/base/forges/open-forge.ts";
@@ -7,6 +7,7 @@ import { eventually } from "../eventually.ts";
 import { mtuOn, mtuService } from "../pipeline-site.ts";
 import { documents } from "../pool-documents.ts";
 import type { CiSite } from "./ci-site.ts";
+import { rejects } from "../../faults/cell.ts";
 
 export function mockedForgeTests(site: () => CiSite): void {
   async function pullRequest(kind: "github" | "gitlab", branch: string, into = "main", authorEmail?: string) {
@@ -95,7 +96,7 @@ export function mockedForgeTests(site: () => CiSite): void {
     expect([await pull.state(job), job.notes]).toEqual(["waiting", [expect.stringContaining("another plan")]]);
   });
 
-  test("case 362: a pause that would abort the apply is in the comment, and fails the status", async () => {
+  test("case 362: a pause that would stop the apply is in the comment, and fails the status", async () => {
     const pull = await pullRequest("github", "paused");
     const blocker = "r3 is paused. Run: tenure device resume r3";
     await site().call("/devices/r3/pause", {});
@@ -199,7 +200,8 @@ export function mockedForgeTests(site: () => CiSite): void {
     await pull.plan(2300);
     await forge.review("bob", number, "approve");
     const merged = await forge.merge("alice", number);
-    await site().run("alice", ["service", "pause", "gitlab"]);
+    site().devices.r3.setFaults([rejects("edit-config")]);
+    onTestFinished(() => site().devices.r3.setFaults([]));
     forge.alter = (path, reply) => (path.includes("notes") ? { status: 502, body: "<html>" } : reply);
     const job = await pull.apply(merged, 2300);
     expect([await pull.state(job), job.reportError?.code]).toEqual(["aborted", expect.stringMatching(/^forge-/u)]);
