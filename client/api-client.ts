@@ -6,6 +6,7 @@ import {
   NO_EPOCH,
   VERSION_HEADER,
   TIME_DOUBT_HEADER,
+  TIME_ZONE_HEADER,
 } from "../contract/api/protocol.ts";
 import type { ApiErrorBody } from "../contract/api/common.ts";
 import { type ApiClient, type Transport, apiClient } from "../contract/api/client.ts";
@@ -17,6 +18,8 @@ import { packageVersion } from "../runtime/package-version.ts";
 
 export interface SeenReply {
   reply?: { readonly version: string | undefined };
+  /** The server's setting `timeZone`. */
+  timeZone?: string | undefined;
   /** Why `--at` may have selected the wrong revision. */
   timeDoubt?: string | undefined;
 }
@@ -70,6 +73,7 @@ export function httpTransport({ actor, agent, seen = {}, ...server }: ApiClientO
       throw unreachable(server, access.addresses.join(" or "), error);
     }
     seen.reply = { version: response.headers[VERSION_HEADER]?.toString() };
+    seen.timeZone = response.headers[TIME_ZONE_HEADER]?.toString();
     seen.timeDoubt ??= response.headers[TIME_DOUBT_HEADER]?.toString();
     if (response.status === 401) throw new CliError(await withLogoutAdvice(server, await errorBody(response)));
     if (response.status >= 300) {

@@ -10,12 +10,15 @@ import { type Progress, createProgress } from "./output/progress.ts";
 import type { OutputForm, Terminal } from "./output/terminal.ts";
 import { visibleText } from "../../model/visible-text.ts";
 import { linesText, printLines, withNewline } from "./output/terminal-text.ts";
+import { DEFAULT_ZONE } from "../../plan/text/time-text.ts";
 
 /** One run of one verb: the API it asks, and where its results and its remarks go. */
 export interface Session {
   readonly api: ApiClient;
   /** For the report of a failure. */
   readonly seen: SeenReply & { createdPlan?: string | undefined };
+  /** The zone in which to show times. It is known after the server's first reply. */
+  zone(): string;
   readonly actor: string;
   readonly dataFolder: string;
   readonly form: OutputForm;
@@ -34,6 +37,7 @@ export function createSession(terminal: Terminal, form: OutputForm): Session {
   const seen: SeenReply = {};
   return {
     seen,
+    zone: () => seen.timeZone ?? DEFAULT_ZONE,
     api: createApiClient({ dataFolder, actor, seen, environment: terminal.environment }),
     actor,
     dataFolder,

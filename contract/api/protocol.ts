@@ -26,6 +26,9 @@ export const BUILD_HEADER = "x-tenure-build";
 /** The server's release, in every reply. */
 export const VERSION_HEADER = "x-tenure-version";
 
+/** The setting `timeZone`, in every reply of the leader. Clients show times in this zone. */
+export const TIME_ZONE_HEADER = "x-tenure-time-zone";
+
 /** Why the parameter `at` may have selected the wrong revision. */
 export const TIME_DOUBT_HEADER = "x-tenure-time-doubt";
 

@@ -1,5 +1,6 @@
 import type { Reason } from "../../plan/review/reason.ts";
 import { RequestError } from "./request-error.ts";
+import { type TimeContext, readTypedTime } from "../../analysis/calendars/typed-time.ts";
 
 const INSTANT =
   /^(\d{4})-(\d{2})-(\d{2})[Tt ](\d{2}):(\d{2})(?::(\d{2})(?:\.(\d{1,9}))?)?\s?([Zz]|[+-]\d{2}(?::?\d{2})?)$/;
@@ -14,7 +15,21 @@ export function readInstant(text: string): Date {
   const offset = /^[Zz]$/.test(zone) ? "Z" : `${zone.slice(0, 3)}:${zone.replace(":", "").slice(3, 5).padEnd(2, "0")}`;
   const time = isReal ? new Date(local + offset) : asUtc;
   if (year !== undefined && isReal && !Number.isNaN(time.getTime())) return time;
-  const message = `${text} is not a time with an offset; write it like 2030-01-31T12:00:00Z or 2030-01-31 14:00+02:00`;
+  throw invalidTime(
+    text,
+    `${text} is not a time with an offset; write it like 2030-01-31T12:00:00Z or 2030-01-31 14:00+02:00`,
+  );
+}
+
+/** Epoch milliseconds of a time with an offset, or of any other form that people type. */
+export function readTime(text: string, context: TimeContext): number {
+  if (INSTANT.test(text.trim())) return readInstant(text).getTime();
+  const time = readTypedTime(text, context);
+  if (typeof time === "string") throw invalidTime(text, time);
+  return time;
+}
+
+function invalidTime(text: string, message: string): RequestError {
   const reason: Reason = { code: "invalid-time", subject: { kind: "value", name: text }, message };
-  throw new RequestError(400, { code: "bad-request", message, reasons: [reason] });
+  return new RequestError(400, { code: "bad-request", message, reasons: [reason] });
 }

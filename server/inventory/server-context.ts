@@ -24,6 +24,7 @@ import { GoalCache } from "./devices/goal-cache.ts";
 import { Caches } from "../base/caches.ts";
 import type { AcceptedPolicies } from "./policies/accepted-policies.ts";
 import { ReadMemory } from "./running/read-memory.ts";
+import { DEFAULT_ZONE } from "../../plan/text/time-text.ts";
 
 export interface ServerOptions {
   readonly store: GraphStore;
@@ -44,9 +45,17 @@ export interface ServerOptions {
   /** Left out: each goal is rendered once after a start. */
   readonly goalNotes?: GoalNotes;
   readonly logDefect?: (error: Error) => void;
+  /** Left out: UTC. */
+  readonly timeZone?: string;
+  /** Left out: messages have no links to the console. */
+  readonly publicUrl?: string | undefined;
 }
 
-export interface ServerContext extends CompileContext, Pick<ServerOptions, "validationPolicy" | "policies"> {
+export interface ServerContext
+  extends CompileContext,
+    Pick<ServerOptions, "validationPolicy" | "policies" | "publicUrl"> {
+  /** The team's zone, for times that people type and read. */
+  readonly timeZone: string;
   /** The default changes when the first user is added. */
   readonly approvalPolicy: ApprovalPolicy;
   readonly schemas: SchemaCache;
@@ -85,6 +94,7 @@ export function serverContext({
     profileOf(registry.get(provider), profiles[provider] ?? [], chosenProfile ?? profile);
   return {
     logDefect: () => undefined,
+    timeZone: DEFAULT_ZONE,
     ...shared,
     get approvalPolicy() {
       const needsAnother = access?.usesDefaultApproval && access.hasUsers();

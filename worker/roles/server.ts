@@ -110,7 +110,7 @@ export async function startServer(
   closers.push(signalChanges(server));
   closers.push(watchCalendars(server));
   closers.push(watchProcedures(server));
-  const webhooks = await startWebhooks(config.webhooks, { ...server, publicUrl: config.auth.publicUrl });
+  const webhooks = await startWebhooks(config.webhooks, server);
   closers.push(webhooks.close);
   const compliance = new ComplianceChecks(server);
   addComplianceMetrics(monitor.metrics, graph.store, compliance);
@@ -190,7 +190,9 @@ async function openGraph(
   };
   monitor.alerts.add(() => sessionAlerts(store.transactions));
   const policies = await leaderPolicies(context, store, digests, term);
-  return { store, access, registry, ...settings, policies, openSecrets, logDefect, goalNotes: new GoalNotes(store) };
+  const display = { timeZone: config.timeZone, publicUrl: config.auth.publicUrl };
+  const goalNotes = new GoalNotes(store);
+  return { store, access, registry, ...settings, ...display, policies, openSecrets, logDefect, goalNotes };
 }
 
 interface Control {

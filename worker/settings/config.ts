@@ -23,6 +23,8 @@ import { readUserFile } from "../../runtime/user-file.ts";
 import { PLAIN_MESSAGES } from "../../model/field-messages.ts";
 import { runningHistorySchema } from "../../server/inventory/running/settings.ts";
 import { INPUT_LIMITS } from "../../model/input-limits.ts";
+import { DEFAULT_ZONE } from "../../plan/text/time-text.ts";
+import { isZone } from "../../services/documents/calendars/local-time.ts";
 
 /** Every limit and time-out has a default here; an error about one names its setting. */
 const fileSchema = z.strictObject({
@@ -57,6 +59,8 @@ const fileSchema = z.strictObject({
       lease: z.number().int().min(1).max(600).optional(),
     })
     .prefault({}),
+  /** Times without an offset are read in this zone, and all times are shown in it. */
+  timeZone: z.string().refine(isZone, "must be UTC or an IANA time zone, such as Europe/Berlin").default(DEFAULT_ZONE),
   auth: authSchema,
   webhooks: webhooksSchema,
   repositories: repositoriesSchema,

@@ -1,0 +1,69 @@
+/** Reads a time as an engineer types it. A time without an offset is in the team's zone. */
+import { DateTime } from "luxon";
+import { parseDuration } from "../../model/duration.ts";
+import { exactInstants, readLocalTime } from "../../services/documents/calendars/local-time.ts";
+
+export interface TimeContext {
+  readonly zone: string;
+  /** Epoch milliseconds. `+2h`, `-7d`, `today` and `tomorrow` count from here. */
+  readonly now: number;
+  /** `sat 22:00` and `22:00` mean their first occurrence after this time, or their last one before it. */
+  readonly near: { readonly after: number } | { readonly before: number };
+}
+
+const FORMS = "'sat 22:00', 22:00, '2030-01-31 22:00', 2030-01-31T22:00+01:00, +2h or -7d";
+const WEEKDAYS = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
+const DAYS_FROM_NOW = new Map([
+  ["yesterday", -1],
+  ["today", 0],
+  ["tomorrow", 1],
+]);
+const DAY_MS = 86_400_000;
+
+/** Epoch milliseconds, or the problem as a string. A time with an offset is not read here. */
+export function readTypedTime(typed: string, context: TimeContext): number | string {
+  const text = typed.trim().toLowerCase().replace(/\s+/gu, " ");
+  if (text === "now") return context.now;
+  const duration = /^[+-]/u.test(text) ? parseDuration(text.slice(1)) : undefined;
+  if (duration !== undefined) return context.now + (text.startsWith("+") ? duration : -duration);
+  const reading = datedReading(text) ?? relativeReading(text, context);
+  if (reading === undefined) return `${typed} is not a time; write it like ${FORMS}`;
+  const [first, second] = exactInstants(reading, context.zone);
+  if (first === undefined) return `${typed} does not exist in ${context.zone}, because the clocks go forward`;
+  return second === undefined ? first : `${typed} occurs twice in ${context.zone}; give its date and offset`;
+}
+
+/** A reading is what the zone's clocks show, as milliseconds. A date alone means its midnight. */
+function datedReading(text: string): number | undefined {
+  const [, date, hour = "00", rest = ":00"] = /^(\d{4}-\d\d-\d\d)(?:[t ](\d\d?)(:\d\d(?::\d\d)?))?$/u.exec(text) ?? [];
+  return date === undefined ? undefined : readLocalTime(`${date} ${hour.padStart(2, "0")}${rest}`);
+}
+
+/** A day without a time is its midnight, which is natural only for the start of a report. */
+function relativeReading(text: string, { zone, now, near }: TimeContext): number | undefined {
+  const match = /^(?:([a-z]+) ?)?(?:([01]?\d|2[0-3]):([0-5]\d))?$/u.exec(text);
+  if (match === null || text === "") return undefined;
+  const [, day, hour, minute] = match;
+  if (hour === undefined && "after" in near) return undefined;
+  const clock = (Number(hour ?? 0) * 60 + Number(minute ?? 0)) * 60_000;
+  const days = DAYS_FROM_NOW.get(day ?? "");
+  if (days !== undefined) return midnight(readingAt(now, zone)) + days * DAY_MS + clock;
+  const step = "after" in near ? DAY_MS : -DAY_MS;
+  const base = readingAt("after" in near ? near.after : near.before, zone);
+  const candidates = Array.from({ length: 8 }, (_, index) => midnight(base) + index * step + clock);
+  return candidates.find((reading) => (step > 0 ? reading > base : reading <= base) && isOnDay(reading, day));
+}
+
+function isOnDay(reading: number, day: string | undefined): boolean {
+  if (day === undefined) return true;
+  const name = WEEKDAYS[DateTime.fromMillis(reading, { zone: "utc" }).weekday - 1] ?? "";
+  return day.length >= 3 && name.startsWith(day);
+}
+
+function readingAt(time: number, zone: string): number {
+  return time + DateTime.fromMillis(time, { zone }).offset * 60_000;
+}
+
+function midnight(reading: number): number {
+  return Math.floor(reading / DAY_MS) * DAY_MS;
+}
