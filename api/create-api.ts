@@ -41,7 +41,7 @@ import { gateOnSpace } from "./http/space-gate.ts";
 import { addTimeDoubtHeader } from "./history/time-doubt.ts";
 import { CiService } from "../server/integrations/ci/ci-service.ts";
 import { INPUT_LIMITS } from "../model/input-limits.ts";
-import { addTimeZoneHeader } from "./http/time-zone-header.ts";
+import { addTimeZone } from "./http/time-zone.ts";
 
 export interface ApiOptions extends SourceOptions, SystemOptions, WorkerOptions, ComplianceOptions {
   readonly context: RequestContext;
@@ -116,7 +116,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
     return reply.code(answer?.status ?? 500).send(body);
   });
   addVersionHeader(app, version);
-  addTimeZoneHeader(app, context.timeZone);
+  addTimeZone(app, context.timeZone);
   app.decorate("earlierCli", options.earlierCli);
   requireDeclarations(app);
   if (variable("TENURE_CHECK_REPLIES") === "1") checkReplies(app);

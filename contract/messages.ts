@@ -26,6 +26,8 @@ export interface ApproveArgs extends DecisionSource {
   readonly until?: number | undefined;
   /** The approval lasts while the change is the same. */
   readonly carry?: true | undefined;
+  /** It is the approval of a change: it lasts where that is possible, and expires by default. */
+  readonly change?: true | undefined;
   /** It repeats the approver's approval of the plan before, whose window counts instead. */
   readonly isCarried?: true | undefined;
   /** How long to wait for paused or unreachable devices before preflight. */

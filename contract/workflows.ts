@@ -9,6 +9,7 @@ import type { TestTerms } from "../plan/device-test/terms.ts";
 import type { StepLink } from "../plan/procedure/steps.ts";
 import type { PutCommit } from "./commit.ts";
 import type { PlanReader } from "./plan-reader.ts";
+import type { RequestedWindow } from "../plan/approval/requested-window.ts";
 
 /** Names under which workflows are registered. */
 export const WorkflowName = {
@@ -103,6 +104,7 @@ export interface PlanOptions extends CheckOptions, PlanLabel, PlanReader {
   /** Paths of unmanaged nodes that the plan may delete. */
   readonly allowDeleteUnmanaged?: readonly string[] | undefined;
   readonly rollout?: RolloutRequest | undefined;
+  readonly window?: RequestedWindow | undefined;
   /** Digest of the proposal that a refreshed plan completes. The checks of its services still run. */
   readonly completes?: string | undefined;
   /** The plan sends the change of this revision, which is committed, to one device that lacks it. */

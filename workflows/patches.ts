@@ -8,6 +8,7 @@ import { patched } from "@temporalio/workflow";
 export const PATCHES = {
   "admit-start": "starts without a check of its signature",
   "admit-decision": "takes a decision without a check of its signature",
+  "all-unreachable": "refuses an all-or-nothing plan at the first device that it cannot reach",
   "final-phase": "does not show the final state of its plan in a search attribute",
   "full-batches": "uses smaller batches, and waits for a slow one without a limit",
   "one-loop": "applies a small per-device plan with a child for each device (plan/legacy-per-device.ts)",

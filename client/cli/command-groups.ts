@@ -109,6 +109,10 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
       load: async () => (await import("./changes/edit.ts")).addEdit,
     },
     {
+      words: { approve: "Show a change, and approve it" },
+      load: async () => (await import("./plans/approve.ts")).addApprove,
+    },
+    {
       words: { service: "Put, remove, compile and show network services" },
       load: async () => (await import("./services/service.ts")).addService,
     },

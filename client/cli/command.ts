@@ -5,6 +5,7 @@ import type { ExitCode } from "./exit-code.ts";
 import { type Session, createSession, reportTimeDoubt } from "./session.ts";
 import type { OutputForm, Terminal } from "./output/terminal.ts";
 import { DURATION_FORM, parseDuration } from "../../model/duration.ts";
+import { withZone } from "./output/zone.ts";
 
 /** The running command line. `finish` receives the command's exit code. */
 export interface CliRun {
@@ -60,8 +61,9 @@ export function addCommand<Options extends object>(parent: Command, cli: CliRun,
     try {
       // Checked before the command creates a plan.
       if (options.apply === true && cli.terminal.ask === undefined)
-        throw usageError("--apply needs a terminal. In a script, run: tenure plan approve PLAN --digest SHA256");
-      cli.finish(await spec.run({ session, args: spec.join?.(command.args, options) ?? command.args, options }));
+        throw usageError("--apply needs a terminal. In a script, run: tenure approve PLAN --digest SHA256");
+      const args = spec.join?.(command.args, options) ?? command.args;
+      cli.finish(await withZone(session.zone, () => spec.run({ session, args, options })));
       reportTimeDoubt(session);
     } catch (error) {
       session.progress.clear();
@@ -97,9 +99,7 @@ export const noWait = (): Option => new Option("--no-wait", "print the id and re
 
 export const atRevision = (timed = "desired state"): readonly Option[] => [
   new Option("--revision <n>", "read desired state at this revision").argParser(revisionNumber).conflicts("at"),
-  new Option("--at <time>", `read ${timed} at this time, with Z or an offset, e.g. 2030-01-31T14:00+02:00`).argParser(
-    time,
-  ),
+  new Option("--at <time>", `read ${timed} at this time, e.g. '2030-01-31 14:00', 'mon 06:00' or -2h`),
 ];
 
 export interface AtRevisionOptions {

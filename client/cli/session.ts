@@ -18,7 +18,7 @@ export interface Session {
   /** For the report of a failure. */
   readonly seen: SeenReply & { createdPlan?: string | undefined };
   /** The zone in which to show times. It is known after the server's first reply. */
-  zone(): string;
+  readonly zone: () => string;
   readonly actor: string;
   readonly dataFolder: string;
   readonly form: OutputForm;

@@ -1,8 +1,9 @@
 /** Requests to the public API. The browser sends the session cookie. */
 import { type ApiClient, apiClient } from "../../contract/api/client.ts";
 import type { ApiErrorBody } from "../../contract/api/common.ts";
-import { VERSION_HEADER } from "../../contract/api/protocol.ts";
+import { TIME_ZONE_HEADER, VERSION_HEADER } from "../../contract/api/protocol.ts";
 import { noteServerVersion } from "./server-version.ts";
+import { noteTimeZone } from "./time-zone.ts";
 
 export class ApiError extends Error {
   readonly body: ApiErrorBody;
@@ -29,6 +30,7 @@ export const api: ApiClient = apiClient(async ({ method, path, body }) => {
   };
   const response = await fetch(path, { method, ...content }).catch(fail);
   noteServerVersion(response.headers.get(VERSION_HEADER));
+  noteTimeZone(response.headers.get(TIME_ZONE_HEADER));
   const json = async (): Promise<unknown> => (response.status === 204 ? undefined : response.json().catch(fail));
   if (!response.ok) throw new ApiError((await json()) as ApiErrorBody, response.status);
   return { json, text: () => response.text().catch(fail) };

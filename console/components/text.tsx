@@ -4,6 +4,8 @@ import { type Value, displayValue } from "../../model/value.ts";
 import { stepWords } from "../../plan/review/path-words.ts";
 import { visibleText } from "../../model/visible-text.ts";
 import { stepOf } from "../../model/paths/path-text.ts";
+import { minuteText } from "../../plan/text/time-text.ts";
+import { teamZone } from "../api/time-zone.ts";
 
 /** Text from a user or device. React escapes markup; this also shows control characters and isolates the direction. */
 export function Text({ children = "" }: { readonly children: string | undefined }): ReactNode {
@@ -62,7 +64,7 @@ export function Time({ at }: { readonly at: string | undefined }): ReactNode {
   if (at === undefined) return null;
   return (
     <time dateTime={at} title={new Date(at).toLocaleString()}>
-      {at.slice(0, 16).replace("T", " ")} UTC
+      {minuteText(Date.parse(at), teamZone())}
     </time>
   );
 }

@@ -39,6 +39,10 @@ const policySchema = z
       .enum(["may-approve", "may-not-approve"])
       .default("may-not-approve")
       .describe("Whether the author of a plan may approve it."),
+    lastingApprovals: z
+      .boolean()
+      .optional()
+      .describe("With false, an approval is for one exact plan, and never for a later plan or a late device."),
     rules: z
       .array(
         z
@@ -107,8 +111,12 @@ function parseApprovalPolicy(
   const problems = unknown.length > 0 ? unknown : unmeetable(policy);
   if (problems.length > 0)
     return failure(problems.map(({ field, message }) => fieldProblem(field, message, positionOf)));
-  const { name: title, author, groups, rules } = policy;
-  return ok({ name: title, author, groups, rules }) as Result<ApprovalPolicy, Diagnostic<PolicyDiagnosticCode>>;
+  const { name: title, author, groups, rules, lastingApprovals } = policy;
+  const exact = lastingApprovals === false && { lastingApprovals };
+  return ok({ name: title, author, groups, rules, ...exact }) as Result<
+    ApprovalPolicy,
+    Diagnostic<PolicyDiagnosticCode>
+  >;
 }
 
 /** JSON Schema (2020-12) of the file. */

@@ -14,6 +14,8 @@ export interface ApprovalPolicy {
   /** People by the name of their group. */
   readonly groups: Readonly<Record<string, readonly string[]>>;
   readonly rules: readonly ApprovalRule[];
+  /** False: an approval is for one exact plan, and never for a later plan or a late device. */
+  readonly lastingApprovals?: boolean;
   /** The setting `approval.expiresAfter`. Absent: approvals do not expire. */
   readonly expiresAfterMs?: number;
 }

@@ -1,4 +1,5 @@
 /** When a plan's approvals allow it to be applied. Times are epoch milliseconds. */
+import { DEFAULT_ZONE, timestampText } from "../text/time-text.ts";
 
 export interface TimedApproval {
   readonly hold: "hold" | "start";
@@ -64,6 +65,7 @@ export interface WindowRequest extends Pick<TimedApproval, "hold" | "at"> {
 
 export interface WindowContext {
   readonly now: number;
+  readonly zone?: string;
   readonly earlier: readonly TimedApproval[];
   readonly expiresAfterMs: number | undefined;
 }
@@ -81,35 +83,37 @@ export function timedApproval(
 /** Why the requested window cannot be used; undefined if it can. */
 export function windowRefusal(request: WindowRequest, context: WindowContext): string | undefined {
   const { hold, at, until } = request;
-  const { now, earlier, expiresAfterMs = Infinity } = context;
-  if (until !== undefined && until <= now) return `--until ${utcText(until)} is in the past`;
+  const { now, zone = DEFAULT_ZONE, earlier, expiresAfterMs = Infinity } = context;
+  const shown = (time: number): string => timestampText(time, zone);
+  if (until !== undefined && until <= now) return `--until ${shown(until)} is in the past`;
   if (at !== undefined) {
     if (hold === "hold") return "--at and --hold cannot be combined";
     if (until !== undefined && until <= at) return "--until must be later than --at";
     // A mistyped date must not apply tonight's change right now.
-    if (until === undefined && at < now - GRACE_MS) return `--at ${utcText(at)} is in the past`;
+    if (until === undefined && at < now - GRACE_MS) return `--at ${shown(at)} is in the past`;
     if (at >= now + expiresAfterMs)
-      return `this approval would expire at ${utcText(now + expiresAfterMs)}, before --at (approval.expiresAfter in config.yaml)`;
+      return `this approval would expire at ${shown(now + expiresAfterMs)}, before --at (approval.expiresAfter in config.yaml)`;
   }
   const common = commonWindow([...earlier, timedApproval(request, context)]);
   if (!hasExpired(common, Math.max(common.at ?? now, now))) return undefined;
-  return `earlier approvals are valid only ${windowText(commonWindow(earlier))}, and this one does not overlap`;
+  return `earlier approvals are valid only ${windowText(commonWindow(earlier), zone)}, and this one does not overlap`;
 }
 
 /** Empty for a window without limits. */
-export function windowText({ at, until }: ApprovalWindow): string {
+export function windowText({ at, until }: ApprovalWindow, zone = DEFAULT_ZONE): string {
   return [
-    ...(at === undefined ? [] : [`from ${utcText(at)}`]),
-    ...(until === undefined ? [] : [`until ${utcText(until)}`]),
+    ...(at === undefined ? [] : [`from ${timestampText(at, zone)}`]),
+    ...(until === undefined ? [] : [`until ${timestampText(until, zone)}`]),
   ].join(" ");
 }
 
 /** What a held plan waits for. */
-export function heldText(window: ApprovalWindow): string {
+export function heldText(window: ApprovalWindow, zone = DEFAULT_ZONE): string {
   const isScheduled = window.start === "automatic" && (window.at ?? window.until) !== undefined;
-  return `${isScheduled ? "the maintenance window" : "plan apply"} ${windowText(window)}`.trimEnd();
+  return `${isScheduled ? "the maintenance window" : "plan apply"} ${windowText(window, zone)}`.trimEnd();
 }
 
+/** For Temporal's UI and stored messages, which do not know the team's zone. */
 export function utcText(time: number): string {
-  return `${new Date(time).toISOString().slice(0, 19).replace("T", " ")}Z`;
+  return timestampText(time, DEFAULT_ZONE);
 }

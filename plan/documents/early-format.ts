@@ -24,7 +24,7 @@ export const LATER_MEMBERS: Readonly<Record<"header" | "section", LaterMembers>>
       "/affected/*/fileEdits",
       "/instances/*/renamedFrom",
     ],
-    terms: ["/agent", "/test/port", "/procedure"],
+    terms: ["/agent", "/test/port", "/procedure", "/window"],
   },
   section: {
     notes: ["/operations/*/causes/*/repair", "/operations/*/lines", "/findings/*/lines", "/deletedPrefixes"],

@@ -147,6 +147,10 @@ export const headerSchema = z.strictObject({
   includeDrift: described(flag, "The plan also corrects other drift on its devices."),
   approval: approvalRequirement,
   agent: optional(text, "The agent that proposed the change."),
+  window: optional(
+    z.strictObject({ at: optional(text), until: text }),
+    "The requested window, in UTC. No approval applies the plan outside it.",
+  ),
   sections: described(byName(digest), "Digests of the sections, by the names of the devices."),
   proposal: optional(digest, "The compiled proposal of a change, or the new goal file of a host."),
   /** Export plans. */

@@ -117,6 +117,8 @@ export interface DeviceResult {
 /** What holds now, and is not in the records of the change. */
 export interface Situation {
   readonly now: number;
+  /** For the times in messages. Left out: UTC. */
+  readonly zone?: string;
   /** By the id of a plan that has not started. */
   readonly staleness?: ReadonlyMap<string, readonly Reason[]>;
   /** Of a running procedure that waits for a person. */

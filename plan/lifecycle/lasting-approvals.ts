@@ -1,4 +1,4 @@
-/** Approvals that are given to a change, and not only to its plan: with `--carry`, or by a review. */
+/** Approvals that are given to a change, and not only to its plan: by `tenure approve`, `--carry` or a review. */
 import { commonWindow, hasExpired } from "../approval/approval-window.ts";
 import type { Reason, ReasonCode } from "../review/reason.ts";
 import { type ChangePlan, type PlanChain, isReplaced, isUndecided, planIn } from "./change.ts";
@@ -11,9 +11,14 @@ export function passesByItself(code: string): boolean {
   return PASSING.has(code);
 }
 
+/** The device answered, but had changed since it was read. */
+export function isChangedDevice(code = ""): boolean {
+  return CHANGED_DEVICE.has(code);
+}
+
 /** Whether a device that got nothing for this reason may get the same change later. */
 export function isReasonToTryLater(code: string): boolean {
-  return code === "unreachable" || CHANGED_DEVICE.has(code) || passesByItself(code);
+  return code === "unreachable" || isChangedDevice(code) || passesByItself(code);
 }
 
 /** Whether every approver asked for it. */

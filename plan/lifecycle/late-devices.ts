@@ -12,6 +12,7 @@ import {
   successorsOf,
 } from "./change.ts";
 import { awaitsCarriedApprovals, expiryOf, mayBeCarried } from "./lasting-approvals.ts";
+import { DEFAULT_ZONE, timestampText } from "../text/time-text.ts";
 
 const MAX_ATTEMPTS = 5;
 
@@ -158,7 +159,7 @@ function stateFailure({ rollout, results }: Remainder): string | undefined {
 }
 
 /** `, until 2031-01-10 09:00:00Z`, or empty if the approvals never expire. */
-export function untilText({ approvals }: ChangePlan): string {
+export function untilText({ approvals }: ChangePlan, zone = DEFAULT_ZONE): string {
   const { until } = commonWindow(approvals);
-  return until === undefined ? "" : `, until ${utcText(until)}`;
+  return until === undefined ? "" : `, until ${timestampText(until, zone)}`;
 }

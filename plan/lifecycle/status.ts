@@ -1,5 +1,5 @@
 /** The one answer to "what has become of this change?". docs/development/life-cycle.md has the table. */
-import { utcText, commonWindow } from "../approval/approval-window.ts";
+import { commonWindow } from "../approval/approval-window.ts";
 import { reasonsLine } from "../review/reason.ts";
 import { namesText } from "../text/value-text.ts";
 import {
@@ -13,6 +13,7 @@ import {
 } from "./change.ts";
 import { awaitsCarriedApprovals, awaitsReplacement, expiryOf, mayBeCarried, areLasting } from "./lasting-approvals.ts";
 import { type LateDevice, catchesUp, lateDevices, untilText } from "./late-devices.ts";
+import { DEFAULT_ZONE, appointmentText, timestampText } from "../text/time-text.ts";
 
 export const CHANGE_STATUSES = [
   "needs-approval",
@@ -79,21 +80,22 @@ function statusBeforeStart(change: Change, plan: ChangePlan, situation: Situatio
   return { status: "needs-approval", reason: plan.isAutomatic ? plan.facts.spoiled : undefined };
 }
 
-function startText({ id, approvals }: ChangePlan, { now }: Situation): string {
+function startText({ id, approvals }: ChangePlan, { now, zone = DEFAULT_ZONE }: Situation): string {
   const { start, at = now } = commonWindow(approvals);
   if (start === "manual") return `until somebody runs: tenure plan apply ${id}`;
-  return at > now ? `not before ${utcText(at)}` : "until its devices may be changed";
+  return at > now ? `for ${appointmentText(at, zone)}` : "until its devices may be changed";
 }
 
 /** The plan is stale, and its approvals last. */
-function replanning(plan: ChangePlan, { now }: Situation): ChangeStatus {
+function replanning(plan: ChangePlan, { now, zone = DEFAULT_ZONE }: Situation): ChangeStatus {
   const expiry = expiryOf(plan, now);
-  if (expiry !== undefined) return needsAttention(`its approval expired at ${utcText(expiry)}; nothing was sent`);
+  if (expiry !== undefined)
+    return needsAttention(`its approval expired at ${timestampText(expiry, zone)}; nothing was sent`);
   if (plan.facts.spoiled !== undefined) return { status: "pending", reason: plan.facts.spoiled };
   return { status: "scheduled", reason: "it is stale, and Tenure is planning it again" };
 }
 
-function partialStatus(change: Change, plan: ChangePlan, { now, obstacles }: Situation): ChangeStatus {
+function partialStatus(change: Change, plan: ChangePlan, { now, zone, obstacles }: Situation): ChangeStatus {
   const remainder = change.remainders.get(plan.id);
   if (remainder === undefined) return needsAttention(failureOf(plan));
   const late = lateDevices(change, plan, now);
@@ -104,7 +106,7 @@ function partialStatus(change: Change, plan: ChangePlan, { now, obstacles }: Sit
   if (halted !== undefined) return haltedStatus(halted);
   if (late.length === 0) return settledStatus(remainder);
   const [obstacle] = late.flatMap(({ id }) => obstacles?.get(id) ?? []);
-  const reason = `on ${namesText(namesOf(late))}${untilText(plan)}`;
+  const reason = `on ${namesText(namesOf(late))}${untilText(plan, zone)}`;
   return { status: "pending", reason: obstacle === undefined ? reason : `${reason}: ${obstacle}` };
 }
 

@@ -9,6 +9,11 @@ export function timestampText(time: number, zone: string): string {
   return `${year}-${month}-${day} ${hour}:${minute}:${second} ${zoneName(time, zone)}`;
 }
 
+/** `2030-01-12 22:00 CET`. */
+export function minuteText(time: number, zone: string): string {
+  return `${timestampText(time, zone).slice(0, 16)} ${zoneName(time, zone)}`;
+}
+
 /** For a window or a deadline: `Sat 12 Jan 2030 22:00 CET`. */
 export function appointmentText(time: number, zone: string): string {
   const { weekday, day, month, year, hour, minute } = partsOf(time, zone, "named");

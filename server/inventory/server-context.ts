@@ -63,6 +63,8 @@ export interface ServerContext
   readonly credentials: CredentialGuard;
   /** By device id, the time of the last successful read. The journal records only a change of result. */
   readonly readTimes: Map<string, number>;
+  /** By the id of a late device, when a person last asked for an attempt at once. */
+  readonly retryTimes: Map<string, number>;
   readonly readMemory: ReadMemory;
   readonly logDefect: (error: Error) => void;
   readonly read: (digest: string) => Promise<string>;
@@ -106,6 +108,7 @@ export function serverContext({
     goals,
     credentials: new CredentialGuard(),
     readTimes: new Map(),
+    retryTimes: new Map(),
     readMemory: new ReadMemory(),
     read,
     schemaOf: (moduleSet) => schemas.get(moduleSet),

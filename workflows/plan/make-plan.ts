@@ -11,6 +11,7 @@ import type { PlanRun } from "./plan-run.ts";
 import { type List, headOf, isStored } from "../../contract/list.ts";
 import { type PlannedDevices, type UnreadDevice, groupPlanned } from "../../contract/planned-devices.ts";
 import { readEach } from "../read/read-devices.ts";
+import { namesText } from "../../plan/text/value-text.ts";
 
 export interface MadePlan {
   readonly stored: StoredPlan;
@@ -30,6 +31,8 @@ export async function makePlan(run: PlanRun, draft?: true): Promise<MadePlan> {
     input.source,
   );
   const [silent] = headOf(unreachable);
+  if (silent !== undefined && options.policy === "all-or-nothing")
+    throw unreachableFailure(silent, unreachable, sections.length > 0 && mayBePerDevice(source, options));
   if (sections.length === 0 && silent !== undefined)
     throw ApplicationFailure.nonRetryable(
       `none of the plan's devices could be read; ${silent.name}: ${silent.message}`,
@@ -70,6 +73,26 @@ export async function makePlan(run: PlanRun, draft?: true): Promise<MadePlan> {
 }
 
 type Source = PlanAndApplyInput["source"];
+
+const PER_DEVICE =
+  "To change the other devices now, and these when they return, repeat the command with --policy per-device";
+const NAMED_DEVICES = 20;
+
+function unreachableFailure(first: UnreadDevice, all: List<UnreadDevice>, hasAlternative: boolean): ApplicationFailure {
+  const names = headOf(all).map(({ name }) => name);
+  const which =
+    all.length === 1 ? "" : `${String(all.length)} devices are unreachable: ${namesText(names, NAMED_DEVICES)}. `;
+  return ApplicationFailure.nonRetryable(
+    `${which}${first.name}: ${first.message}${hasAlternative ? `. ${PER_DEVICE}` : ""}`,
+    FailureType.unreachable,
+    { diagnostics: [], omitted: 0, remedy: first.remedy } satisfies FailureDetails,
+  );
+}
+
+function mayBePerDevice(source: Source, { preview, step }: PlanOptions): boolean {
+  if (source.kind !== "change" || (preview ?? step) !== undefined) return false;
+  return source.submission?.kind !== "put" || source.submission.adopt !== true;
+}
 type ReadPlan = PlannedDevices & Pick<PlanJob, "direction" | "paths" | "proposal"> & { readonly source: Source };
 
 /** A repair never blocks a change: if a device cannot be read, the plan is made again without the repairs on it. */

@@ -7,11 +7,9 @@ import { graph, readFrom } from "../activity-proxies.ts";
 import { failureText } from "../failure-text.ts";
 import { recordUnreachable } from "../devices/record-reach.ts";
 import { PACE_OPTIONS, type Pace, needsSlowPace } from "./comparison-pace.ts";
+import { hasPatch } from "../patches.ts";
 
-const PER_DEVICE =
-  "The requested change concerns this device; unless it is an adoption, --policy per-device plans the others without it";
-
-/** Throws if the request is refused, or if the plan is all-or-nothing and the device cannot be read. */
+/** Throws if the request is refused. An all-or-nothing plan reads on past an unreachable device, so that it can name all. */
 export async function planDevice(job: PlanJob, device: string, pace: Pace = "normal"): Promise<PlannedDevice> {
   const { proposal, direction, options, paths, decisionMs } = job;
   const target = await graph.planTarget({ device, proposal, options });
@@ -25,11 +23,10 @@ export async function planDevice(job: PlanJob, device: string, pace: Pace = "nor
     const failure = failureText(error);
     // An invalid path says nothing about the device's reachability.
     const words = failure.type === FailureType.refused ? failure : await recordUnreachable(device, error);
-    const isRefused = words.type === FailureType.refused;
-    const isStep = (options.preview ?? options.step) !== undefined;
-    const remedy = isRefused || isStep || proposal === undefined ? "" : `. ${PER_DEVICE}`;
-    if (isRefused || (options.policy === "all-or-nothing" && job.reportsUnread !== true))
-      throw ApplicationFailure.nonRetryable(`${name}: ${words.message}${remedy}`, words.type, words.details);
+    const mayBeUnread = options.policy === "per-device" || job.reportsUnread === true;
+    const isListed = (): boolean => words.type === FailureType.unreachable && hasPatch("all-unreachable");
+    if (words.type === FailureType.refused || !(mayBeUnread || isListed()))
+      throw ApplicationFailure.nonRetryable(`${name}: ${words.message}`, words.type, words.details);
     const advice = words.details?.remedy ?? words.details?.providerRemedy;
     return { device, name, message: cutText(words.message, 200), ...(advice && { remedy: cutText(advice, 140) }) };
   }

@@ -9,7 +9,18 @@ import { followApply, followPreview, showPreview } from "./follow-job.ts";
 import { type JobEvent, jobEvent } from "./job-environment.ts";
 import { type JobFlags, startJob } from "./start-job.ts";
 
-const NOT_IN_CI = ["--preview", "--record", "--apply", "--title", "--comment", "--full", "--as", "--no-wait"];
+const NOT_IN_CI = [
+  "--preview",
+  "--record",
+  "--apply",
+  "--title",
+  "--comment",
+  "--at",
+  "--until",
+  "--full",
+  "--as",
+  "--no-wait",
+];
 
 const jobFlags = (): readonly Option[] => [
   option("--repository <name>", "its name in config.yaml (default: the one of the Git remote, or the only one)"),

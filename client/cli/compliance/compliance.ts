@@ -37,11 +37,11 @@ export function addCompliance(program: Command, cli: CliRun): void {
     options: [
       option("--rule <name>", "check only this rule"),
       runningOption(),
-      ...atRevision(),
+      ...atRevision("desired state, or with --fix apply the fix,"),
       choice("--as <form>", "text, CSV, JUnit XML or one HTML page", ["text", ...Object.keys(DOCUMENTS)]).default(
         "text",
       ),
-      option("--fix <rule>", "plan the correction of this rule's violations").conflicts(["rule", "revision", "at"]),
+      option("--fix <rule>", "plan the correction of this rule's violations").conflicts(["rule", "revision"]),
       ...fixFlags(),
     ],
     run: async ({ session, args: [selector], options }) => {

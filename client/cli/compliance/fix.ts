@@ -14,9 +14,9 @@ interface FixScope {
   readonly running: true | undefined;
 }
 
-/** `--as` belongs to the report, and a fix corrects no other drift. */
+/** The report has `--as` and `--at` too, and a fix corrects no other drift. */
 export const fixFlags = (): readonly Option[] =>
-  changeFlags().filter(({ long }) => long !== "--as" && long !== "--include-drift");
+  changeFlags().filter(({ long }) => long !== "--as" && long !== "--at" && long !== "--include-drift");
 
 export function refuseFixFlags(flags: FixFlags): void {
   const values = new Map<string, unknown>(Object.entries(flags));

@@ -11,7 +11,8 @@ export function addDeviceDecommission(device: Command, cli: CliRun): void {
     examples: ["tenure device decommission r1", 'tenure device decommission site=ams --comment "site closed"'],
     options: [...reviewFlags(), noWait()],
     run: async ({ session, args, options }) => {
-      const body = { devices: [...args], title: options.title, comment: options.comment };
+      const { title, comment, at, until } = options;
+      const body = { devices: [...args], title, comment, at, until };
       return followChange(session, await session.api.call("POST /v1/decommissions", { body }), options);
     },
   });

@@ -11,6 +11,8 @@ import { table } from "./table.ts";
 import { type CommitLink, shortCommit } from "../../../contract/commit.ts";
 import type { ProposalFinding } from "../../../contract/documents.ts";
 import { shownReason } from "../../../contract/attribution.ts";
+import { timestampText } from "../../../plan/text/time-text.ts";
+import { shownZone } from "./zone.ts";
 
 const MAX_OPAQUE = 60;
 
@@ -115,9 +117,9 @@ export function instantText(time: string): string {
   return time.replace("T", " ");
 }
 
-/** To the second, UTC. */
+/** To the second, in the team's zone. */
 export function timeText(time: string): string {
-  return `${time.slice(0, 19).replace("T", " ")}Z`;
+  return timestampText(Date.parse(time), shownZone());
 }
 
 export function findingText({ severity, name, path, message, code }: ProposalFinding): string {

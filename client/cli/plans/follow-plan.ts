@@ -1,13 +1,14 @@
 import type { PlanWatch } from "../../../contract/api/plans/requests.ts";
 import type { PlanDetail, PlanProgressView } from "../../../contract/api/plans/views.ts";
 import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
-import { decisionText, exitCodeOfState, nextLines, resultLines } from "./plan-text.ts";
+import { decisionText, exitCodeOfState, resultLines } from "./plan-text.ts";
 import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
 import { patiently, tellRetries } from "../wait.ts";
 import { MAX_INLINE } from "../../../contract/list.ts";
 import { countsText } from "../../../plan/rollout/rollout-text.ts";
 import { distinctWait } from "../../../plan/review/redundant-status.ts";
+import { nextSteps } from "./next-steps.ts";
 
 const WAIT_SECONDS = 20;
 /** Shorter, to show the phases of the devices. */
@@ -26,11 +27,12 @@ export async function followToEnd(session: Session, plan: string): Promise<PlanD
     await followProgress(session, plan);
     ended = await patiently(session, () => session.api.call("GET /v1/plans/:plan", { params: { plan } }));
   } while (!FINAL_PLAN_STATES.has(ended.state));
-  session.result(ended, () => [decisionText(ended), ...resultLines(ended), ...nextLines(ended)]);
+  const next = await nextSteps(session, ended);
+  session.result(ended, () => [decisionText(ended), ...resultLines(ended), ...next]);
   return ended;
 }
 
-async function followProgress(session: Session, plan: string): Promise<void> {
+export async function followProgress(session: Session, plan: string): Promise<void> {
   const read = (query: Partial<PlanWatch>): Promise<PlanProgressView> =>
     patiently(session, () => session.api.call("GET /v1/plans/:plan/progress", { params: { plan }, query }));
   let progress = await read({});

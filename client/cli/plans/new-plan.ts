@@ -5,9 +5,10 @@ import type { StartedSubmission } from "../../../contract/api/common.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { ExitCode } from "../exit-code.ts";
 import { followPlan } from "./follow-plan.ts";
-import { canApprove, decisionText, exitCodeOfState } from "./plan-text.ts";
+import { decisionText, exitCodeOfState } from "./plan-text.ts";
 import type { Session } from "../session.ts";
 import type { DisplayForm } from "./plan-display.ts";
+import { canApproveExactly, readerOf } from "./next-steps.ts";
 
 export interface NewPlanFlags {
   readonly apply?: true;
@@ -23,28 +24,49 @@ export function printStarted(session: Session, started: StartedSubmission): Exit
 export async function presentPlan(
   session: Session,
   plan: PlanDetail & { readonly submission: string },
-  { apply, full, as = "text" }: NewPlanFlags,
+  { apply, full, as }: NewPlanFlags,
 ): Promise<ExitCode> {
-  // Loaded here, so that commands which show no plan start faster.
-  const { fetchHeader, fetchPlan, withListOrders } = await import("./plan-file.ts");
-  const { displayLines, planDisplay } = await import("./plan-display.ts");
-  const documents =
-    session.form === "text"
-      ? await withListOrders(session, await fetchPlan(session, plan.plan, plan.digest))
-      : undefined;
-  const hasProposal = session.form === "json" && plan.proposal !== undefined;
-  const value = hasProposal ? { ...plan, header: await fetchHeader(session, plan.digest) } : plan;
-  session.result(value, () =>
-    documents === undefined ? [] : displayLines(planDisplay(plan, documents, { full }), as),
-  );
+  await showPlan(session, plan, { full, as });
   if (apply !== true || plan.state !== PlanState.waiting) return exitCodeOfState(plan.state);
-  if (!canApprove(plan)) return ExitCode.stale;
-  const typed = await session.terminal.ask?.("\nApprove and apply this plan? [y/N] ");
-  if (!/^y(es)?$/iu.test(typed?.trim() ?? "")) {
+  if (!canApproveExactly(plan)) return ExitCode.stale;
+  if (!(await isConfirmed(session, "Approve and apply this plan?"))) {
     session.remark(`Not approved. The plan stays open; to discard it: tenure plan withdraw ${plan.plan}`);
     return ExitCode.failed;
   }
   return approvePlan(session, plan.plan, { request: { digest: plan.digest }, wait: true });
+}
+
+interface Showing {
+  readonly full?: true | undefined;
+  readonly as?: DisplayForm | undefined;
+  /** A question follows, so the reader needs no command. */
+  readonly isAsking?: boolean;
+}
+
+export async function showPlan(
+  session: Session,
+  plan: PlanDetail,
+  { full, as = "text", isAsking }: Showing,
+): Promise<void> {
+  // Loaded here, so that commands which show no plan start faster.
+  const { fetchHeader, fetchPlan, withListOrders } = await import("./plan-file.ts");
+  const { displayLines, planDisplay } = await import("./plan-display.ts");
+  if (session.form === "json") {
+    session.result(
+      plan.proposal === undefined ? plan : { ...plan, header: await fetchHeader(session, plan.digest) },
+      () => [],
+    );
+    return;
+  }
+  const documents = await withListOrders(session, await fetchPlan(session, plan.plan, plan.digest));
+  const reader = as === "text" && !isAsking ? await readerOf(session, plan) : undefined;
+  const display = planDisplay(plan, documents, { full, reader });
+  session.result(plan, () => displayLines(isAsking ? { ...display, next: [] } : display, as));
+}
+
+export async function isConfirmed(session: Session, question: string): Promise<boolean> {
+  const typed = await session.terminal.ask?.(`\n${question} [y/N] `);
+  return /^y(es)?$/iu.test(typed?.trim() ?? "");
 }
 
 /** Waits only if this approval starts the plan: other approvers may take days. */

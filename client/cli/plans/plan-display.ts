@@ -12,7 +12,8 @@ import { needsApproval } from "../../../plan/documents/plan-document.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { packageVersion } from "../../../runtime/package-version.ts";
 import type { PlanDocuments, SavedPlan } from "./plan-file.ts";
-import { approveLines, canApprove, createdText, nextLines, stateLines, verdictLines } from "./plan-text.ts";
+import { type Reader, approveCommand, canApprove, nextLines } from "./next-steps.ts";
+import { createdText, stateLines, verdictLines } from "./plan-text.ts";
 import { runLines } from "./run-lines.ts";
 import { shownTitle } from "../../../contract/attribution.ts";
 import { briefReview } from "../../../plan/review/brief/brief-review.ts";
@@ -26,6 +27,7 @@ interface Display extends PlanDisplay {
 
 interface Extent {
   readonly full?: true | undefined;
+  readonly reader?: Reader | undefined;
 }
 
 function abridged(plan: string, { full }: Extent): Abridged | undefined {
@@ -70,7 +72,7 @@ export function planDisplay(plan: PlanDetail, documents: PlanDocuments, extent: 
     ...head,
     review: withWarnings({ ...review, terms }, cautions.warnings),
     outcomes: [...verdictLines(extent.full ? { ...plan, staleSummary: undefined } : plan), ...runLines(plan, extent)],
-    next: nextLines(plan),
+    next: nextLines(plan, extent.reader),
   };
 }
 
@@ -85,7 +87,7 @@ export function savedPlanDisplay(saved: SavedPlan, extent: Extent = {}): Display
     title: `Plan ${saved.plan}: ${defaultTitle(saved.header)}`,
     review: { ...review, terms: [`${createdText(saved)} Saved copy.`, ...review.terms] },
     outcomes: [],
-    next: approveLines(saved),
+    next: [`To approve: ${approveCommand(saved)}`],
   };
 }
 

@@ -6,6 +6,9 @@ import { followPlan, followToEnd } from "./follow-plan.ts";
 import { printDecision } from "./new-plan.ts";
 import { type StartFlags, permissionFlags, permissions, waitForDevices } from "./plan-options.ts";
 import { type CliRun, addCommand, argument, noWait, option } from "../command.ts";
+import { PlanState } from "../../../contract/plan-state.ts";
+import { followToRest, printChange } from "./follow-change.ts";
+import { standingPlan } from "./standing-plan.ts";
 
 export function addPlanFollowUps(plan: Command, cli: CliRun): void {
   addCommand<{ readonly back?: true; readonly step?: string; readonly wait: boolean }>(plan, cli, {
@@ -22,7 +25,7 @@ export function addPlanFollowUps(plan: Command, cli: CliRun): void {
       noWait(),
     ],
     run: async ({ session, args, options: { back, step, wait } }) => {
-      const params = { plan: argument(args, 0) };
+      const params = { plan: await standingPlan(session, argument(args, 0)) };
       const reply = await session.api.call("POST /v1/plans/:plan/continue", { params, body: { back, step } });
       if (reply.notice !== undefined) session.remark(reply.notice);
       if (!wait) return printDecision(session, reply);
@@ -39,10 +42,13 @@ export function addPlanFollowUps(plan: Command, cli: CliRun): void {
     options: [waitForDevices(), noWait()],
     run: async ({ session, args, options }) => {
       const reply = await session.api.call("POST /v1/plans/:plan/retry", {
-        params: { plan: argument(args, 0) },
+        params: { plan: await standingPlan(session, argument(args, 0)) },
         body: { devices: args.slice(1), waitForDevices: options.waitForDevices },
       });
       if (reply.notice !== undefined) session.remark(reply.notice);
+      // Late devices get plans of their own.
+      if (options.wait && reply.state === PlanState.partial)
+        return printChange(session, await followToRest(session, reply.plan, { isRetry: true }), reply.plan);
       if (options.wait) return followPlan(session, reply.plan);
       session.result(reply, () => `plan ${reply.plan} is ${reply.state}; watch it: tenure plan watch ${reply.plan}`);
       return ExitCode.ok;
@@ -52,7 +58,7 @@ export function addPlanFollowUps(plan: Command, cli: CliRun): void {
   addCommand<ChangeFlags & { readonly asShown?: true }>(plan, cli, {
     usage: "refresh <plan>",
     summary: "Plan the same request against the current state. The new plan needs a new approval.",
-    examples: ["tenure plan refresh p-abcdefgh", "tenure plan refresh p-abcdefgh --allow-unrelated"],
+    examples: ["tenure plan refresh p-abcdefgh", "tenure plan refresh p-abcdefgh --at 'sun 22:00'"],
     options: [
       option("--as-shown", "after a failed verification, plan the lines that the CLI device showed"),
       ...permissionFlags(),
@@ -60,7 +66,7 @@ export function addPlanFollowUps(plan: Command, cli: CliRun): void {
     ],
     run: async ({ session, args, options }) => {
       const started = await session.api.call("POST /v1/plans/:plan/refresh", {
-        params: { plan: argument(args, 0) },
+        params: { plan: await standingPlan(session, argument(args, 0)) },
         body: { ...(await permissions(options)), asShown: options.asShown },
       });
       return followChange(session, started, options, { isLoad: options.asShown === true });
@@ -74,7 +80,7 @@ export function addPlanFollowUps(plan: Command, cli: CliRun): void {
     options: changeFlags("that of the reverted plan"),
     run: async ({ session, args, options }) => {
       const started = await session.api.call("POST /v1/plans/:plan/revert", {
-        params: { plan: argument(args, 0) },
+        params: { plan: await standingPlan(session, argument(args, 0)) },
         body: await changeOptions(options),
       });
       return followChange(session, started, options);

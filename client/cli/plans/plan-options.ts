@@ -4,11 +4,11 @@ import type { PlanPermissions } from "../../../contract/api/changes/requests.ts"
 import { type CheckFlags, checkFlags, checkOptions } from "./check-flags.ts";
 import type { PlanLabel } from "../../../contract/workflows.ts";
 import type { NewPlanFlags } from "./new-plan.ts";
-import { choice, option, optionGroup, repeated, time, duration } from "../command.ts";
+import { choice, option, optionGroup, repeated, duration } from "../command.ts";
 import { type RolloutRequest, amountForm, isAmount } from "../../../plan/rollout/rollout.ts";
 import { isSelector } from "../../../model/device-selector.ts";
 
-export interface PermissionFlags extends PlanLabel, NewPlanFlags, CheckFlags, RolloutRequest {
+export interface PermissionFlags extends PlanLabel, WindowFlags, NewPlanFlags, CheckFlags, RolloutRequest {
   readonly allowUnrelated?: true;
   readonly allowManagementPath?: true;
   readonly allowUnmatchedLines?: true;
@@ -17,17 +17,18 @@ export interface PermissionFlags extends PlanLabel, NewPlanFlags, CheckFlags, Ro
 }
 
 export const reviewFlags = (): readonly Option[] => [
+  option("--comment <text>", "ticket or reason for the change, shown in the plan and in history"),
+  ...windowFlags(),
   option("--apply", "show the plan, then ask for approval").conflicts(["preview", "record", "wait", "json"]),
   option("--title <text>", "title of the plan (default: a summary of the change)"),
-  option("--comment <text>", "reason for the change, shown in the plan and in history"),
   option("--full", "list every service, node and warning that is otherwise counted"),
   choice("--as <form>", "how to show the plan", ["text", "markdown"]).conflicts(["preview", "record"]),
 ];
 
 export const permissionFlags = (): readonly Option[] => [
   ...reviewFlags(),
-  option("--next-credentials <ref>", "for a change of Tenure's own login: verify with these, then keep them"),
   ...optionGroup("Override", [
+    option("--next-credentials <ref>", "for a change of Tenure's own login: verify with these, then keep them"),
     option("--allow-unrelated", "apply even if unrelated configuration changed since the plan"),
     option("--allow-unmatched-lines", "allow CLI lines with no known undo on devices with no automatic rollback"),
     option("--allow-management-path", "allow changes to management access on devices with no automatic rollback"),
@@ -45,6 +46,8 @@ export async function permissions(flags: PermissionFlags): Promise<PlanPermissio
     ...(flags.allowManagementPath === true ? { managementPath: "allow" } : {}),
     title: flags.title,
     comment: flags.comment,
+    at: flags.at,
+    until: flags.until,
     allowDeleteUnmanaged: flags.allowDeleteUnmanaged,
     nextCredentials: flags.nextCredentials,
     ...(await checkOptions(flags)),
@@ -62,16 +65,16 @@ export const waitForDevices = (): Option =>
     duration,
   );
 
-export const windowFlags = (): readonly Option[] => [
-  option("--at <time>", "start applying at this time, e.g. 2030-01-31T22:00+01:00 or +2h")
-    .argParser(windowTime)
-    .conflicts("hold"),
-  option("--until <time>", "the approval expires at this time; no change is sent after it").argParser(windowTime),
-];
-
-function windowTime(text: string): string {
-  return text.startsWith("+") ? `+${duration(text.slice(1))}` : time(text);
+export interface WindowFlags {
+  readonly at?: string;
+  readonly until?: string;
 }
+
+/** The server reads these times, because it knows the team's zone. */
+export const windowFlags = (): readonly Option[] => [
+  option("--at <time>", "apply at this time, e.g. 'sat 22:00', '2030-01-31 22:00' or +2h"),
+  option("--until <time>", "send no change after this time (default with --at: 4 hours later)"),
+];
 
 type Canary = RolloutRequest["canary"];
 

@@ -19,6 +19,7 @@ import { peopleText, shownTitle } from "../../../contract/attribution.ts";
 import { stateReportLines } from "../../../plan/state/state-text.ts";
 import { slotLine } from "../../../plan/text/schedule-text.ts";
 import { type ProcedureStatus, statusLines } from "../../../plan/procedure/procedure-status.ts";
+import { canApprove } from "./next-steps.ts";
 
 const WIDTHS = { title: 36, devices: 16 };
 
@@ -63,20 +64,6 @@ function stateCell(plan: PlanSummary): string {
   return staleBecause === undefined ? state : `${state} (stale)`;
 }
 
-/** A stale per-device plan can still apply to its other devices. */
-export function canApprove({ state, staleBecause, policy, deviceCount }: PlanSummary): boolean {
-  return state === PlanState.waiting && (staleBecause === undefined || (policy === "per-device" && deviceCount > 1));
-}
-
-export function approveLines({ plan, digest }: Pick<PlanSummary, "plan" | "digest">): readonly string[] {
-  return ["To approve:", `  tenure plan approve ${plan} --digest ${digest}`];
-}
-
-export function nextLines(plan: PlanDetail): readonly string[] {
-  const next = (plan.next ?? []).map(({ purpose, command }) => `To ${purpose}: ${command}`);
-  return [...next, ...(canApprove(plan) ? approveLines(plan) : [])];
-}
-
 export function decisionText({ plan, state, waitsFor }: DecisionAnswer): string {
   if (waitsFor === undefined) return `Plan ${plan} is ${state}.`;
   return `Plan ${plan} is ${state === PlanState.waiting ? "waiting:" : `${state}, waiting for`} ${waitsFor}.`;
@@ -117,8 +104,12 @@ export function stateLines(plan: PlanDetail): readonly string[] {
 export function verdictLines(plan: PlanDetail): readonly string[] {
   const state = plan.state === PlanState.waiting ? [] : [stateText(plan)];
   if (plan.staleBecause === undefined) return [...state, ...resultLines(plan)];
-  const where = plan.policy === "per-device" ? " for the affected devices" : "";
   const reasons = plan.staleSummary ?? plan.staleBecause;
+  if (plan.mayLast === true && canApprove(plan))
+    return [
+      `Since planning: ${reasons.join("; ")}. Tenure plans again, and applies the change only if it is the same.`,
+    ];
+  const where = plan.policy === "per-device" ? " for the affected devices" : "";
   const fate = plan.isPlannedAgain === true ? "planned again under its approvals" : `refused${where}`;
   return [`The plan is stale and will be ${fate}: ${reasons.join("; ")}`, ...state, ...outcomeLines(plan.outcomes)];
 }

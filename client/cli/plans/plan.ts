@@ -9,17 +9,11 @@ import type { Session } from "../session.ts";
 import { type CliRun, addCommand, argument, choice, noWait, option, repeated } from "../command.ts";
 import { waitForPlan } from "../wait.ts";
 import { addPlanFollowUps } from "./plan-follow-up.ts";
-import {
-  type PermissionFlags,
-  type StartFlags,
-  permissionFlags,
-  permissions,
-  waitForDevices,
-  windowFlags,
-} from "./plan-options.ts";
+import { type PermissionFlags, type StartFlags, permissionFlags, permissions, waitForDevices } from "./plan-options.ts";
 import { approvePlan, presentPlan, printDecision, printStarted } from "./new-plan.ts";
 import { addPlanReads } from "./read-commands.ts";
 import { timeText } from "../output/value-text.ts";
+import { standingPlan } from "./standing-plan.ts";
 
 interface CreateOptions extends PermissionFlags {
   readonly procedure?: string;
@@ -78,13 +72,13 @@ export function addPlan(program: Command, cli: CliRun): void {
     usage: "watch <plan>",
     summary: "Follow a plan until it ends. Exit code 0 only if all of it is applied.",
     examples: ["tenure plan watch p-abcdefgh"],
-    run: ({ session, args }) => followPlan(session, argument(args, 0)),
+    run: async ({ session, args }) => followPlan(session, await standingPlan(session, argument(args, 0))),
   });
 
   addCommand<ApproveOptions>(plan, cli, {
     usage: "approve <plan>",
     summary:
-      "Approve a plan by its digest. The last required approval applies it; the exit code is then 0 only if every device is applied.",
+      "Approve one exact plan by its digest; see also `tenure approve`. The last required approval applies it; the exit code is then 0 only if every device is applied.",
     examples: [
       "tenure plan approve p-abcdefgh --digest 3f0c..",
       'tenure plan approve p-abcdefgh --digest 3f0c.. --hold --comment "tonight"',
@@ -97,7 +91,8 @@ export function addPlan(program: Command, cli: CliRun): void {
       ).makeOptionMandatory(),
       option("--comment <text>", "comment recorded with the approval"),
       option("--hold", "approve without applying; start it later with `plan apply`"),
-      ...windowFlags(),
+      option("--at <time>", "start applying at this time, e.g. 'sat 22:00' or +2h").conflicts("hold"),
+      option("--until <time>", "the approval expires at this time; no change is sent after it"),
       option("--carry", "keep the approval while the change is the same: for a new plan, and for late devices"),
       waitForDevices(),
       noWait(),
@@ -115,7 +110,7 @@ export function addPlan(program: Command, cli: CliRun): void {
     examples: ["tenure plan apply p-abcdefgh"],
     options: [waitForDevices(), noWait()],
     run: async ({ session, args, options }) => {
-      const id = argument(args, 0);
+      const id = await standingPlan(session, argument(args, 0));
       const reply = await session.api.call("POST /v1/plans/:plan/apply", {
         params: { plan: id },
         body: { waitForDevices: options.waitForDevices },
@@ -131,7 +126,7 @@ export function addPlan(program: Command, cli: CliRun): void {
     options: [option("--comment <text>", "the reason, recorded in the audit log")],
     run: async ({ session, args, options }) => {
       const reply = await session.api.call("POST /v1/plans/:plan/lift", {
-        params: { plan: argument(args, 0) },
+        params: { plan: await standingPlan(session, argument(args, 0)) },
         body: { comment: options.comment },
       });
       session.result(
@@ -149,7 +144,7 @@ export function addPlan(program: Command, cli: CliRun): void {
     options: [option("--reason <text>", "the reason, recorded in the audit log").makeOptionMandatory()],
     run: async ({ session, args, options }) => {
       const reply = await session.api.call("POST /v1/plans/:plan/except", {
-        params: { plan: argument(args, 0) },
+        params: { plan: await standingPlan(session, argument(args, 0)) },
         body: { reason: options.reason },
       });
       session.result(reply, () => [
@@ -175,8 +170,10 @@ export function addPlan(program: Command, cli: CliRun): void {
         option("--comment <text>", "the reason, recorded with the plan").makeOptionMandatory(name === "reject"),
       ],
       run: async ({ session, args, options }) => {
+        // A script may withdraw the plan that it has just refreshed.
+        const id = name === "withdraw" ? argument(args, 0) : await standingPlan(session, argument(args, 0));
         const reply = await session.api.call(`POST /v1/plans/:plan/${name}`, {
-          params: { plan: argument(args, 0) },
+          params: { plan: id },
           body: { comment: options.comment },
         });
         return name === "cancel" ? cancelled(session, reply) : printDecision(session, reply);

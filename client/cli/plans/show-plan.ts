@@ -8,6 +8,7 @@ import { type PlanDocuments, fetchPlan, loadPlan, savePlan, withListOrders } fro
 import { PROTOCOL_NAMES, printRequests } from "./request-text.ts";
 import type { Session } from "../session.ts";
 import { type DisplayForm, displayLines, planDisplay, savedPlanDisplay } from "./plan-display.ts";
+import { readerOf } from "./next-steps.ts";
 
 export interface ShowOptions {
   readonly as: DisplayForm | "json" | ProtocolForm | "undo";
@@ -81,9 +82,10 @@ async function showPlan(
   const documents = await fetchPlan(session, detail.plan, detail.digest);
   if (out !== undefined) await savePlan(session, detail, out);
   const shown = as === "json" || session.form === "json" ? documents : await withListOrders(session, documents);
+  const reader = as === "text" ? await readerOf(session, detail) : undefined;
   const value = { ...detail, ...documentFields(documents) };
   session.result(value, () =>
-    as === "json" ? indented(value) : displayLines(planDisplay(detail, shown, { full }), as, maxLength),
+    as === "json" ? indented(value) : displayLines(planDisplay(detail, shown, { full, reader }), as, maxLength),
   );
   return ExitCode.ok;
 }

@@ -78,10 +78,13 @@ const LISTED = ["device", "plan", "service", "definition", "user"] as const;
 
 async function namesOf(kind: string, terminal: Terminal): Promise<readonly string[]> {
   if (kind === "shell") return [...SCRIPTS.keys()];
+  const { api } = createSession(terminal, "json");
+  if (kind === "change") {
+    const plans = await api.call("GET /v1/plans", { query: { state: "waiting" } }).catch(() => []);
+    return plans.map(({ plan }) => plan);
+  }
   const listed = LISTED.find((each) => each === kind);
   if (listed === undefined) return [];
-  const rows = await createSession(terminal, "json")
-    .api.call(`GET /v1/${listed}s`)
-    .catch(() => []);
+  const rows = await api.call(`GET /v1/${listed}s`).catch(() => []);
   return rows.map((row) => ("plan" in row ? row.plan : row.name));
 }

@@ -1,4 +1,4 @@
-import { type ReactNode, useRef } from "react";
+import { type ReactNode, useRef, useState } from "react";
 import type { PlanAction, PlanActions, PlanDetail, PlanReviewPage } from "../../../contract/api/plans/views.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 import { useAction } from "../../api/queries.ts";
@@ -9,6 +9,11 @@ import { Text } from "../../components/text.tsx";
 import { Warnings } from "./warnings.tsx";
 import { splitCautions } from "../../../plan/text/device-limits.ts";
 import { asOffered } from "./plan-labels.ts";
+import { requestedText } from "../../../plan/approval/requested-window.ts";
+import { appointmentText } from "../../../plan/text/time-text.ts";
+import { teamZone } from "../../api/time-zone.ts";
+import { MoveWindow } from "./move-window.tsx";
+import { type TypedWindow, WindowFields } from "./window-fields.tsx";
 
 interface DecisionProps {
   readonly plan: PlanDetail;
@@ -19,31 +24,35 @@ interface DecisionProps {
 /** Totals and warnings beside the buttons. An approval carries the digest that came with the displayed changes. */
 export function Decision({ plan, review, actions }: DecisionProps): ReactNode {
   const params = { plan: plan.plan };
-  const decide = useAction(({ action, comment, hold, carry }: Choice) => {
+  const decide = useAction(({ action, comment, hold, window }: Choice) => {
     if (action === "approve")
       return api.call("POST /v1/plans/:plan/approve", {
         params,
-        body: { comment, hold, carry, digest: review.digest },
+        body: { comment, hold, ...window, change: true, digest: review.digest },
       });
     if (comment === undefined) throw new Error("Add a comment to reject the plan.");
     return api.call("POST /v1/plans/:plan/reject", { params, body: { comment } });
   });
   const isUndecided = plan.state === "waiting" || plan.state === "held";
   const cautions = splitCautions(plan);
+  const approve = actions && asOffered(actions.approveChange ?? actions.approve);
+  const hasWindow = (plan.requestedWindow ?? plan.window?.at) !== undefined;
   const failure = <Failure error={decide.error} />;
   return (
     <Card title="Review">
       <div className="stack padded">
         <strong>{review.summary}</strong>
+        {plan.requestedWindow !== undefined && <p>Window: {requestedText(plan.requestedWindow, teamZone())}</p>}
         <Warnings review={review} cautions={cautions.warnings} />
         <Lines lines={[...review.terms, ...cautions.terms]} />
         <div>
           <div className="muted">Plan digest</div>
           <code className="digest">{review.digest}</code>
         </div>
-        {isUndecided && actions !== undefined && <WhyNot plan={plan} approve={asOffered(actions.approve)} />}
-        {actions?.reject.allowed === true ? (
-          <DecisionForm approve={asOffered(actions.approve)} busy={decide.isPending} onChoose={decide.mutate}>
+        {isUndecided && approve !== undefined && <WhyNot plan={plan} approve={approve} />}
+        {isUndecided && hasWindow && actions?.refresh.allowed === true && <MoveWindow plan={plan} />}
+        {approve !== undefined && actions?.reject.allowed === true ? (
+          <DecisionForm plan={plan} approve={approve} busy={decide.isPending} onChoose={decide.mutate}>
             <Reminder plan={plan} review={review} />
             {failure}
           </DecisionForm>
@@ -90,10 +99,11 @@ interface Choice {
   readonly action: "approve" | "reject";
   readonly comment: string | undefined;
   readonly hold?: "hold";
-  readonly carry?: true | undefined;
+  readonly window?: TypedWindow;
 }
 
 interface FormProps {
+  readonly plan: PlanDetail;
   readonly approve: PlanAction;
   readonly busy: boolean;
   readonly onChoose: (choice: Choice) => void;
@@ -101,24 +111,33 @@ interface FormProps {
   readonly children: ReactNode;
 }
 
-function DecisionForm({ approve, busy, onChoose, children }: FormProps): ReactNode {
+function approveLabel({ requestedWindow }: PlanDetail, { leadsTo }: PlanAction, { at }: TypedWindow): string {
+  if (at !== undefined) return `Approve for ${at.replace("T", " ")}`;
+  const start = Date.parse(requestedWindow?.at ?? "");
+  if (start > Date.now()) return `Approve for ${appointmentText(start, teamZone())}`;
+  return leadsTo === "applying" ? "Approve and apply" : "Approve";
+}
+
+function DecisionForm({ plan, approve, busy, onChoose, children }: FormProps): ReactNode {
   const field = useRef<HTMLTextAreaElement>(null);
-  const carry = useRef<HTMLInputElement>(null);
+  const [window, setWindow] = useState<TypedWindow>({});
+  const hasStart = (window.at ?? plan.requestedWindow?.at) !== undefined;
   const choose = (choice: Omit<Choice, "comment">) => (): void => {
     const text = field.current?.value.trim() ?? "";
     if (choice.action === "reject" && text === "") field.current?.focus();
     onChoose({
       ...choice,
       comment: text === "" ? undefined : text,
-      carry: carry.current?.checked === true || undefined,
+      window,
     });
   };
   return (
     <>
-      {approve.allowed && (
-        <label className="row">
-          <input ref={carry} type="checkbox" /> Keep my approval while the change is the same
-        </label>
+      {approve.allowed && plan.requestedWindow === undefined && (
+        <details>
+          <summary>Set a window</summary>
+          <WindowFields value={window} onChange={setWindow} />
+        </details>
       )}
       <label>
         Comment (required to reject)
@@ -130,11 +149,13 @@ function DecisionForm({ approve, busy, onChoose, children }: FormProps): ReactNo
           {approve.allowed && (
             <>
               <button type="button" className="primary" onClick={choose({ action: "approve" })}>
-                {approve.leadsTo === "applying" ? "Approve and apply" : "Approve"}
+                {approveLabel(plan, approve, window)}
               </button>
-              <button type="button" onClick={choose({ action: "approve", hold: "hold" })}>
-                Approve and hold
-              </button>
+              {!hasStart && (
+                <button type="button" onClick={choose({ action: "approve", hold: "hold" })}>
+                  Approve and hold
+                </button>
+              )}
             </>
           )}
           <button type="button" className="danger" onClick={choose({ action: "reject" })}>

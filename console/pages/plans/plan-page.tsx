@@ -95,6 +95,8 @@ function Plan({ plan }: { readonly plan: PlanDetail }): ReactNode {
 
 function Header({ plan, children }: { readonly plan: PlanDetail; readonly children: ReactNode }): ReactNode {
   const state = shownState(plan);
+  const hasNotRun = plan.stepOf === undefined && (plan.state === "stale" || plan.state === "withdrawn");
+  const successor = hasNotRun && plan.change?.plan !== plan.plan ? plan.change?.plan : undefined;
   const about = (
     <>
       {plan.isProcedure === true ? "Procedure" : "Plan"} {plan.plan}
@@ -112,6 +114,11 @@ function Header({ plan, children }: { readonly plan: PlanDetail; readonly childr
       <PageHeader title={shownTitle(plan)} reason={plan.comment} status={<Badge state={state} />} about={about}>
         {children}
       </PageHeader>
+      {successor !== undefined && (
+        <p className="notice busy">
+          This change continues as plan <Links to="plans" names={[successor]} />.
+        </p>
+      )}
       <Notice
         tone={state === "applied" ? "good" : "warn"}
         title={state === "stale" ? "This plan is stale" : "Reason"}

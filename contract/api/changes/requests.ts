@@ -26,8 +26,16 @@ export const credentials = z
   .string()
   .regex(/^((env|file|command):.|agent:)/, "expected env:PREFIX, file:PATH, command:PATH or agent:[USER]");
 
+const TIME_FORMS = "`sat 22:00` or `2030-01-31 22:00` in the server's zone, a time with an offset, or `+2h`";
+
+export const windowShape = {
+  at: z.string().max(100).optional().describe(`The start of the window: ${TIME_FORMS}.`),
+  until: z.string().max(100).optional().describe("The end of the window. No change is sent after it."),
+};
+
 /** The fields that every planning request takes. */
 export const permissionsShape = {
+  ...windowShape,
   title: z.string().trim().min(1).max(120).optional(),
   comment: z.string().trim().min(1).max(1000).optional(),
   unrelated: z.enum(["refuse", "allow"]).optional(),
@@ -80,6 +88,7 @@ export const decommissionRequest = z.strictObject({
   devices: z.array(text).min(1).describe("Names, ids or selectors."),
   title: permissionsShape.title,
   comment: permissionsShape.comment,
+  ...windowShape,
 });
 export type DecommissionRequest = Output<typeof decommissionRequest>;
 

@@ -25,7 +25,7 @@ const content = z.strictObject({
     .optional()
     .describe("Subdirectories whose files were left out because they hold tests or procedures."),
   procedures: z.array(procedure).max(1000).optional().describe("All that the directory has. A job runs at most one."),
-  options: z.strictObject(changeOptionsShape).omit({ mode: true, title: true, comment: true }),
+  options: z.strictObject(changeOptionsShape).omit({ at: true, until: true, mode: true, title: true, comment: true }),
   allTargets: repairShape.allTargets,
   repair: repairShape.repair.describe(
     "The services whose overrides and known drift are corrected. The default is none.",

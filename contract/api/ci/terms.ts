@@ -19,7 +19,7 @@ const stateShape = {
 
 export const statedTerms = z
   .strictObject({ window: window.optional(), ...changeOptionsShape, ...stateShape })
-  .omit({ mode: true, title: true, comment: true, includeDrift: true, nextCredentials: true });
+  .omit({ at: true, until: true, mode: true, title: true, comment: true, includeDrift: true, nextCredentials: true });
 export type StatedTerms = Output<typeof statedTerms>;
 
 export const termName = statedTerms.keyof();

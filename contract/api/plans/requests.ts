@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { PlanState } from "../../plan-state.ts";
-import { changeOptionsShape, permissionsShape } from "../changes/requests.ts";
+import { changeOptionsShape, permissionsShape, windowShape } from "../changes/requests.ts";
 import { deviceSelection, durationField, pageQuery, waitQuery } from "../common.ts";
 import type { Input, Output } from "../schema.ts";
 
@@ -60,7 +60,6 @@ export const continueRequest = z.strictObject({
 
 const comment = z.string().max(4000).optional();
 const waitForDevices = durationField.optional().describe("How long to wait for paused or unreachable devices.");
-const windowTime = z.string().optional().describe("Maintenance window: a time with an offset, or `+2h` from now.");
 
 export const approveRequest = z.strictObject({
   digest: z
@@ -69,8 +68,13 @@ export const approveRequest = z.strictObject({
     .regex(/^[0-9a-f]{12,64}$/, "expected the plan's digest, or at least its first 12 hexadecimal digits"),
   comment,
   hold: z.enum(["hold", "start"]).default("start"),
-  at: windowTime,
-  until: windowTime,
+  ...windowShape,
+  change: z
+    .boolean()
+    .optional()
+    .describe(
+      "Approve the change, as `tenure approve` does. The approval lasts where `carry` is allowed, and expires with its window or after seven days. `digest` may be that of an earlier plan with the same change.",
+    ),
   carry: z.boolean().optional().describe("The approval lasts while the change is the same, also for late devices."),
   waitForDevices,
 });

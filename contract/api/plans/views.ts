@@ -187,6 +187,13 @@ export const planDetail = planSummary
     rejection: z.object({ actor: z.string(), time: z.string(), ...decisionSource }).optional(),
     outcomes: z.array(planOutcome),
     window: z.object({ at: text, until: text }).optional().describe("When its approvals allow it to be applied."),
+    requestedWindow: z
+      .object({ at: text, until: z.string() })
+      .optional()
+      .describe("The window that its author asked for. It is in the digest."),
+    possibleApprovers: strings.optional().describe("Of a waiting plan: up to 20 users whose approval would count."),
+    mayLast: z.boolean().optional().describe("Of a waiting plan: its approval can outlast the plan."),
+    url: text.describe("Its page in the console, if `auth.publicUrl` is set."),
     schedule: z.array(scheduleSlot).optional().describe("Of an open plan to which a calendar applies: the first 50."),
     exceptions: z.array(z.object({ calendar: z.string(), message: z.string() })).optional(),
     lateDevices: strings.optional().describe("Of a partial plan: the devices that get its change by themselves."),
@@ -215,6 +222,7 @@ export const planActions = z
     plan: z.string(),
     state: state.describe("The state that the answers hold for."),
     approve: planAction,
+    approveChange: planAction.optional().describe("`approve` with `change`."),
     reject: planAction,
     withdraw: planAction,
     apply: planAction,

@@ -9,8 +9,13 @@ import type { RequestContext } from "../../inventory/request-context.ts";
 import { newSubmission } from "../../base/new-id.ts";
 import { recordTitle, refuseWriteOptions } from "./ownership-only.ts";
 import { checkRollout } from "./rollout-request.ts";
+import { readWindow } from "./read-window.ts";
 
-export function permissionsOf(request: PlanPermissions): Omit<PlanOptions, "policy" | "includeDrift"> {
+/** A refresh passes the `window` of its plan. */
+export function permissionsOf(
+  request: PlanPermissions & Pick<PlanOptions, "window">,
+  zone: string,
+): Omit<PlanOptions, "policy" | "includeDrift"> {
   const {
     unrelated = "refuse",
     managementPath,
@@ -31,18 +36,22 @@ export function permissionsOf(request: PlanPermissions): Omit<PlanOptions, "poli
     checks,
     serviceChecks,
     rollout,
+    window: readWindow(request, zone, request.window),
     nextCredentials: request.nextCredentials,
     earlyFormat: request.earlyFormat,
   };
 }
 
-export type ChangeContext = Pick<RequestContext, "store" | "caches" | "temporal" | "timing" | "transactionLimit">;
+export type ChangeContext = Pick<
+  RequestContext,
+  "store" | "caches" | "temporal" | "timing" | "transactionLimit" | "timeZone"
+>;
 
 export interface ChangeRequest {
   /** Tenure continues an approved change in its author's name, so their present roles do not count. */
   readonly isAutomatic?: true;
-  /** Only the server sets `test`, `agent` and `revertsCredentialsOf`. */
-  readonly change: ChangeOptions & Pick<PlanOptions, "test" | "agent" | "revertsCredentialsOf">;
+  /** Only the server sets `test`, `agent`, `revertsCredentialsOf` and `window`. */
+  readonly change: ChangeOptions & Pick<PlanOptions, "test" | "agent" | "revertsCredentialsOf" | "window">;
   readonly actor: string;
   readonly follows?: PlanLink | undefined;
   readonly draft?: true | undefined;
@@ -51,7 +60,7 @@ export interface ChangeRequest {
 }
 
 export async function startChange(
-  { store, temporal, timing, transactionLimit }: ChangeContext,
+  { store, temporal, timing, transactionLimit, timeZone }: ChangeContext,
   submission: Submission,
   { isAutomatic, change, actor, follows, draft, ids = newSubmission() }: ChangeRequest,
 ): Promise<StartedSubmission> {
@@ -65,7 +74,7 @@ export async function startChange(
   const options: PlanOptions = {
     policy: change.policy ?? (change.rollout === undefined ? "all-or-nothing" : "per-device"),
     includeDrift: change.includeDrift ?? "leave",
-    ...permissionsOf(change),
+    ...permissionsOf(change, timeZone),
     revertsCredentialsOf: change.revertsCredentialsOf,
     title: change.title ?? (change.mode === "record" ? recordTitle(submission) : undefined),
     ...(change.test === undefined ? {} : { test: change.test }),
@@ -99,6 +108,8 @@ function refuseApplyOptions(change: ChangeOptions): void {
     throw badRequest("--record writes to no device, so it cannot run health checks; give them to the later plan");
   if (change.rollout !== undefined)
     throw badRequest("--record writes to no device, so it has no rollout; give its options to the later plan");
+  if ((change.at ?? change.until) !== undefined)
+    throw badRequest("--record changes desired state at once, so it has no window; give one to the later plan");
   if (change.nextCredentials !== undefined)
     throw badRequest("--record writes to no device, so it switches no credentials; give them to the later plan");
 }

@@ -42,6 +42,8 @@ import { isPlannedAgain } from "../../../plan/lifecycle/lasting-approvals.ts";
 import { factOf } from "../../../graph/plans/plan-facts.ts";
 import { type ChangeReader, changeDetail, changeReader, changeSummary } from "./lifecycle/change-views.ts";
 import { isOpen, isUndecided } from "../../../plan/lifecycle/change.ts";
+import { whyNotLasting } from "./decisions/change-approval.ts";
+import { possibleApprovers } from "./decisions/possible-approvers.ts";
 
 /** A plan as lists show it. */
 export async function planLine(
@@ -75,7 +77,8 @@ async function planBlockers(context: RequestContext, { plan }: PlanView): Promis
 export async function planDetail(context: RequestContext, view: PlanView): Promise<PlanDetail> {
   const { store } = context;
   const { plan, digest } = view.plan;
-  const { sections, allowUnrelated, test, decommissioned, compliance, consent } = await readHeader(store, digest);
+  const header = await readHeader(store, digest);
+  const { sections, allowUnrelated, test, decommissioned, compliance, consent } = header;
   const offersUnrelated = !allowUnrelated && (test ?? decommissioned ?? view.plan.isProcedure) === undefined;
   const read = changeReader(context);
   const line = await planLine(context, view, read);
@@ -118,6 +121,10 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     rejection: planRejection(view),
     outcomes,
     window: (at ?? until) === undefined ? undefined : { at, until },
+    requestedWindow: header.window,
+    possibleApprovers: await unlessPruned(possibleApprovers(context, view)),
+    mayLast: view.state === PlanState.waiting ? (await whyNotLasting(context, view.plan)) === undefined : undefined,
+    url: context.publicUrl && `${context.publicUrl}/console/plans/${plan}`,
     ...(await unlessPruned(calendarFacts(store, view))),
     procedure: await unlessPruned(procedureStatus(store, view)),
     lateDevices: late.length === 0 ? undefined : late,

@@ -23,7 +23,7 @@ export async function startDriftPlan(
   return startPlan(context, {
     actor,
     source: driftSource(direction, await storeList(context.store, ids), [...paths].sort()),
-    options: { policy: policy ?? "per-device", includeDrift: "leave", ...permissionsOf(request) },
+    options: { policy: policy ?? "per-device", includeDrift: "leave", ...permissionsOf(request, context.timeZone) },
   });
 }
 

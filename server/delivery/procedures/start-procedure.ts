@@ -87,7 +87,7 @@ async function readRequest(
   { file, files, ...permissions }: ProcedureFiles & PlanPermissions,
 ): Promise<{ readonly request: ProcedureRequest; readonly options: PlanOptions }> {
   const document = valid(readProcedure(file.name, file.text));
-  const options = procedureOptions({ comment: document.description, ...permissions });
+  const options = procedureOptions({ comment: document.description, ...permissions }, context.timeZone);
   const inputs = { devices: await context.store.devices(), files: new Map(files.map((each) => [each.path, each])) };
   const expanded = valid(expandProcedure(document, inputs));
   for (const step of expanded[0]?.steps ?? [])
@@ -104,12 +104,20 @@ async function readRequest(
   return { request, options };
 }
 
-export function procedureOptions(permissions: PlanPermissions): PlanOptions {
+export function procedureOptions(
+  permissions: PlanPermissions & Pick<PlanOptions, "window">,
+  zone: string,
+): PlanOptions {
   if (permissions.rollout !== undefined)
     throw badRequest("a procedure has no rollout; to change one device at a time, use each");
   if (permissions.nextCredentials !== undefined)
     throw badRequest("a procedure cannot switch Tenure's credentials; use a plan of its own");
-  return { policy: "all-or-nothing", includeDrift: "leave", ...permissionsOf(permissions), earlyFormat: undefined };
+  return {
+    policy: "all-or-nothing",
+    includeDrift: "leave",
+    ...permissionsOf(permissions, zone),
+    earlyFormat: undefined,
+  };
 }
 
 function valid<T>(result: Result<T>): T {
@@ -153,7 +161,7 @@ export async function followProcedure(
   const { plan } = view.plan;
   const request = await requestOf(store, view.plan);
   const run = await readRun(store, view);
-  const options = procedureOptions(submitter.options);
+  const options = procedureOptions(submitter.options, context.timeZone);
   if (run === undefined) return startProcedure(context, request, { ...submitter, options });
   const unknown = [...effectsOf(run).values()].find(({ state }) => state === "unknown");
   const isRevert = submitter.follows.kind === "revert";

@@ -59,5 +59,11 @@ function changeAt(
 }
 
 function stepOptions({ request, options }: Submitted, name: string, checks: PlanOptions["checks"] = []): PlanOptions {
-  return { ...options, title: `${request.name}: ${name}`, checks: checks.length === 0 ? undefined : checks };
+  // The window is that of the procedure. An undo must be able to run after it.
+  return {
+    ...options,
+    window: undefined,
+    title: `${request.name}: ${name}`,
+    checks: checks.length === 0 ? undefined : checks,
+  };
 }

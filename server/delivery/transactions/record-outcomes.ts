@@ -45,7 +45,7 @@ export async function recordOutcomes(
       revision: verified,
       unrelated: isAfterLoss ? "allow" : stored.options.unrelated,
     });
-    if (sync === undefined) return recordSuspension(context, device);
+    if (sync === undefined) return recordFailedContact(context, { device, transaction, ...outcome });
     // Drift on the device does not matter: it answered the transaction's last read.
     const hasAnswered = sync.status === "true" || outcome.kind === "applied";
     if (hasAnswered && outcome.observation !== undefined) await recordReach(context, device);
@@ -57,11 +57,18 @@ export async function recordOutcomes(
   });
 }
 
-/** A device that a plan could not read for this reason is no longer known to be in sync. */
-async function recordSuspension(context: ServerContext, id: string): Promise<void> {
+/** A device that a plan could not read is no longer known to be in sync. */
+async function recordFailedContact(
+  context: ServerContext,
+  { device: id, transaction, reason, message = "" }: DeviceOutcome,
+): Promise<void> {
   const device = await context.store.device(id);
-  const message = device && suspensionOf(context.credentials, device);
-  if (message !== undefined) await recordReach(context, id, { code: FailureType.authenticationFailed, message });
+  const suspension = device && suspensionOf(context.credentials, device);
+  if (suspension !== undefined)
+    await recordReach(context, id, { code: FailureType.authenticationFailed, message: suspension });
+  // Without a transaction, the outcome only repeats what planning found.
+  else if (transaction !== undefined && reason?.code === "unreachable")
+    await recordReach(context, id, { code: FailureType.unreachable, message });
 }
 
 /** What `storePlan` kept beside the plan's documents. */

@@ -118,7 +118,8 @@ async function approve(
   const comment = `Review by ${review.reviewer} at ${review.time ?? ""} of ${what} in ${commit.pullRequest?.url ?? ""}`;
   try {
     const credential = { kind: "review", id: commit.pullRequest?.url } as const;
-    const approval = { digest: header, comment, hold: "start" as const, carry: true, ...approvalTimes(job) };
+    const carry = context.approvalPolicy.lastingApprovals !== false;
+    const approval = { digest: header, comment, hold: "start" as const, carry, ...approvalTimes(job) };
     await approvePlan(context, plan, approval, { approver: user, credential });
     return undefined;
   } catch (error) {

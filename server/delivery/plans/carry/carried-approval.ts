@@ -16,6 +16,7 @@ import { type DevicePart, changeDifferences, partDifference } from "./compare-ch
 import { type Approval, approvalsOf, readChange } from "../lifecycle/read-change.ts";
 import { planIn } from "../../../../plan/lifecycle/change.ts";
 import { whyNotCarried } from "../../../../plan/lifecycle/carrying.ts";
+import { whyNotLasting } from "../decisions/change-approval.ts";
 
 type CarriedApproval =
   | { readonly kind: "carried"; readonly times: TimedApproval; readonly from: string }
@@ -56,6 +57,7 @@ export async function carryObstacle(
   if (before === undefined || plan === undefined) return "that plan was ended";
   const obstacle =
     whyNotCarried(change, before, plan, Date.now()) ??
+    (await whyNotLasting(context, view.plan)) ??
     (plan.lateDevice === undefined ? await endedWindow(context.store, earlier) : await anyLapsed(context, earlier));
   return obstacle ?? ((await differences(context, earlier, view)).join("; ") || undefined);
 }

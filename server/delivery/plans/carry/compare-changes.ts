@@ -45,6 +45,7 @@ const COMMON_TEXTS: Readonly<Record<string, string>> = {
   compliance: "it violates other compliance rules",
   rollout: "it has other batches",
   procedure: "it has other steps",
+  window: "it has another window",
   notices: "it has other warnings",
 };
 

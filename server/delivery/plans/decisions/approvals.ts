@@ -58,9 +58,9 @@ export function approvalSteps(
 type Answer = Awaited<ReturnType<GraphActivities["journalApproval"]>>;
 
 async function takeApproval(context: ServerContext, view: PlanView, approve: ApproveArgs): Promise<Answer> {
-  const { approver, hold, at, until, carry, isCarried } = approve;
+  const { approver, hold, at, until, carry, change, isCarried } = approve;
   const isUser = context.access?.hasUsers() === true;
-  const request = { approver, isUser, hold, at, until, carry, isCarried, ...statedSource(approve) };
+  const request = { approver, isUser, hold, at, until, carry, change, isCarried, ...statedSource(approve) };
   const judgement = await judgeApproval(context, view, request);
   if (judgement.kind === "refused") return judgement;
   const refused = judgement.kind === "counts" ? await record(context.store, view, approve, judgement) : undefined;

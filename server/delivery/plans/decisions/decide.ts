@@ -7,8 +7,7 @@ import { PlanState } from "../../../../contract/plan-state.ts";
 import { workflowId } from "../../../../contract/workflows.ts";
 import { canonicalJson, digestOf } from "../../../../graph/canonical-json.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
-import { DURATION_FORM, MAX_DURATION_MS, parseDuration } from "../../../../model/duration.ts";
-import { LATEST_TIME, OLDEST_START_DAYS, isOldStart, utcText } from "../../../../plan/approval/approval-window.ts";
+import { utcText } from "../../../../plan/approval/approval-window.ts";
 import type { RequestContext } from "../../../inventory/request-context.ts";
 import { RequestError, badRequest, conflict } from "../../../base/request-error.ts";
 import { findPlan } from "../find-plan.ts";
@@ -26,11 +25,13 @@ import { judgeDecision } from "./judge-decision.ts";
 import { type Refusal, refusal } from "./refusal.ts";
 import { namesText } from "../../../../plan/text/value-text.ts";
 import type { PlanView } from "../../../../graph/reads.ts";
-import type { PlanRecord } from "../../../../graph/journal/plan-record.ts";
-import { readHeader } from "../../../base/stored/plan-document.ts";
-import { readInstant } from "../../../base/read-instant.ts";
 import { isOutOfSpace } from "../../../../graph/disk/free-space.ts";
 import { rivalHoldWarning } from "../holds/rival-holds.ts";
+import { readTimes } from "../../changes/read-window.ts";
+import { digestForChange, whyNotLasting } from "./change-approval.ts";
+import { timesOf } from "../../../../plan/approval/requested-window.ts";
+import { readHeader } from "../../../base/stored/plan-document.ts";
+import { unlessPruned } from "../../../base/stored/stored-plan.ts";
 
 type Decision =
   | { readonly name: "approve"; readonly args: ApproveArgs }
@@ -43,20 +44,25 @@ type Decision =
 export async function approvePlan(
   context: RequestContext,
   plan: string,
-  { digest, comment, hold, at, until, carry, waitForDevices }: Output<typeof approveRequest>,
+  { digest, comment, hold, at, until, carry, change, waitForDevices }: Output<typeof approveRequest>,
   by: DecisionSource & { readonly approver: string },
 ): Promise<DecisionAnswer> {
-  const window = { at: windowStart(at), until: windowTime(until) };
-  const { plan: record } = await findPlan(context.store, plan);
-  if (carry === true) await requireCarriable(context.store, record);
+  const reviewed = await findPlan(context.store, plan);
+  const record = reviewed.plan;
+  const requested = (await unlessPruned(readHeader(context.store, record.digest)))?.window;
+  const window = readTimes({ at, until }, context.timeZone, requested && timesOf(requested).at);
+  const exact = carry === true ? await whyNotLasting(context, record) : undefined;
+  if (exact !== undefined) throw badRequest(`${exact}; approve it without --carry`);
+  // The workflow refuses and records any other digest.
+  const fullDigest = record.digest.startsWith(digest) ? record.digest : digest;
   const args = {
-    // The workflow refuses and records any other digest.
-    digest: record.digest.startsWith(digest) ? record.digest : digest,
+    digest: change === true ? await digestForChange(context, reviewed, fullDigest) : fullDigest,
     approver: by.approver,
     comment,
     hold,
     ...window,
     ...(carry === true && { carry }),
+    ...(change === true && { change }),
     waitForDevicesMs: waitForDevices,
     ...sourceOf(by),
   };
@@ -77,13 +83,6 @@ export async function approvePlan(
     waitsFor: await waitsFor(context, { ...view, state }),
     notice: notices.length === 0 ? undefined : notices.join(". "),
   };
-}
-
-async function requireCarriable(store: GraphStore, { plan, direction, digest, step }: PlanRecord): Promise<void> {
-  if (step !== undefined) throw badRequest(`plan ${plan} is a step of a procedure; approve it without --carry`);
-  const { test, decommissioned } = await readHeader(store, digest);
-  if ((direction === "change" || direction === "enforce") && (test ?? decommissioned) === undefined) return;
-  throw badRequest(`--carry needs a plan that changes devices or services; approve plan ${plan} without it`);
 }
 
 export async function decide(context: RequestContext, plan: string, decision: Decision): Promise<DecisionAnswer> {
@@ -221,22 +220,4 @@ async function remedyOf(store: GraphStore, code: string, plan: string): Promise<
   if (code !== "stale") return (await store.plan(plan))?.plan.isProcedure ? `tenure plan show ${plan}` : undefined;
   const merge = await mergeInsteadOfRefresh(store, await findPlan(store, plan));
   return merge === undefined ? `tenure plan refresh ${plan}` : `to ${merge.purpose}: ${merge.command}`;
-}
-
-function windowStart(text: string | undefined): number | undefined {
-  const at = windowTime(text);
-  if (at === undefined || !isOldStart(at, Date.now())) return at;
-  const age = `more than ${String(OLDEST_START_DAYS)} days`;
-  throw badRequest(`--at ${utcText(at)} is in the past by ${age}; correct it, or omit it to start now`);
-}
-
-/** Epoch milliseconds of a time with an offset, or of `+DURATION` from now. */
-function windowTime(text: string | undefined): number | undefined {
-  if (text === undefined) return undefined;
-  const now = Date.now();
-  const ahead = text.startsWith("+") ? parseDuration(text.slice(1)) : readInstant(text).getTime() - now;
-  if (ahead === undefined) throw badRequest(`${text}: expected + and ${DURATION_FORM}`);
-  if (ahead < -MAX_DURATION_MS) throw badRequest(`${text} is in the past`);
-  if (now + ahead >= LATEST_TIME) throw badRequest(`${text} is too far in the future`);
-  return now + ahead;
 }

@@ -5,6 +5,7 @@ import {
   type TimedApproval,
   type WindowContext,
   type WindowRequest,
+  commonWindow,
   timedApproval,
   windowRefusal,
 } from "../../../../plan/approval/approval-window.ts";
@@ -16,9 +17,13 @@ import { approvalsOf } from "../lifecycle/read-change.ts";
 import { mayStart } from "../start-gate.ts";
 import { type Approver, checkApproval } from "./approval-rules.ts";
 import { type Refusal, refusal } from "./refusal.ts";
+import { insideWindow } from "../../../../plan/approval/requested-window.ts";
+import { readHeader } from "../../../base/stored/plan-document.ts";
+import { defaultExpiry, whyNotLasting } from "./change-approval.ts";
 
 export interface ApprovalRequest extends Approver, WindowRequest {
   readonly carry?: boolean | undefined;
+  readonly change?: boolean | undefined;
   /** Tenure passes it on from the plan that this one follows. */
   readonly isCarried?: boolean | undefined;
 }
@@ -47,7 +52,8 @@ export async function judgeApproval(
   request: ApprovalRequest,
 ): Promise<ApprovalJudgement> {
   const earlier = await approvalsOf(context.store, view.plan.plan);
-  const times = { now: Date.now(), earlier, expiresAfterMs: context.approvalPolicy.expiresAfterMs };
+  const { timeZone: zone, approvalPolicy } = context;
+  const times = { now: Date.now(), zone, earlier, expiresAfterMs: approvalPolicy.expiresAfterMs };
   const verdict = await checkApproval(context, view, request);
   if (verdict.kind === "refused") {
     const own = earlier.find(({ approver }) => approver === request.approver);
@@ -77,9 +83,36 @@ async function termsOf(
     if (carried.kind === "refused") return refusal("not-carried", carried.message);
     return { ...carried.times, carry: true, carriedFrom: carried.from };
   }
-  const badWindow = windowRefusal(request, times);
-  if (badWindow !== undefined) return refusal("bad-window", badWindow);
-  return { ...timedApproval(request, times), carry: request.carry === true || undefined, carriedFrom: undefined };
+  const window = await boundWindow(context, view, request, times);
+  if ("kind" in window) return window;
+  const asksToLast = request.carry === true || request.change === true;
+  const lasts = asksToLast && (await whyNotLasting(context, view.plan)) === undefined;
+  const needsExpiry = request.change === true && window.until === undefined;
+  const timed = timedApproval(window, times);
+  const expires = needsExpiry
+    ? Math.min(timed.expires ?? Infinity, await defaultExpiry(context, view.plan, narrowest(window, times)))
+    : timed.expires;
+  return { ...timed, expires, carry: lasts || undefined, carriedFrom: undefined };
+}
+
+/** An approval that states no start follows that of an earlier one. */
+function narrowest(window: WindowRequest, { earlier }: WindowContext): WindowRequest {
+  return { ...window, at: commonWindow([...earlier, { ...window, expires: undefined }]).at };
+}
+
+/** The approver's times, limited to the window of the request. */
+async function boundWindow(
+  { store, timeZone: zone }: ServerContext,
+  { plan: { plan, digest } }: PlanView,
+  request: WindowRequest,
+  times: WindowContext,
+): Promise<WindowRequest | Refusal> {
+  const { window } = await readHeader(store, digest);
+  const bound = window === undefined ? request : insideWindow(request, window, { now: times.now, zone });
+  if (typeof bound === "string")
+    return refusal("bad-window", `plan ${plan}: ${bound}. To move the window: tenure plan refresh ${plan} --at TIME`);
+  const problem = windowRefusal(request, times) ?? windowRefusal(bound, times);
+  return problem === undefined ? bound : refusal("bad-window", problem);
 }
 
 /** A second approval by one person is not recorded, so a window that it adds would be lost silently. */

@@ -45,7 +45,7 @@ async function judgeApply(context: ServerContext, view: PlanView): Promise<Decis
   if (start.kind !== "start") return refusal(start.reason.code, start.reason.message, start.reason.remedy);
   const window = await planWindow(context.store, plan);
   if ((window.at ?? 0) <= Date.now()) return { kind: "send" };
-  return refusal("bad-window", `plan ${plan} is approved only ${windowText(window)}`);
+  return refusal("bad-window", `plan ${plan} is approved only ${windowText(window, context.timeZone)}`);
 }
 
 /** Either decision stops a change that Tenure would continue. A cancel also dismisses one that needs attention. */

@@ -56,19 +56,23 @@ export async function planActions(
       const refusal = await whyNotContinue(store, view, { actor, back });
       return refusal === undefined ? ALLOWED : refused(refusal);
     });
+  const approval = (change?: true): Promise<PlanAction> =>
+    withRole("approve", async () => {
+      const asked = await judgeDecision(context, view, "approve");
+      if (asked.kind === "refused") return refused(asked);
+      const request = { approver: actor, isUser: isUser(caller), credential, hold: "start", change } as const;
+      const judgement = await judgeApproval(context, view, request);
+      if (judgement.kind === "repeat") return refused({ code: "already-approved", message: judgement.message });
+      if (judgement.kind === "refused") return refused(judgement);
+      const isPlannedAgain = judgement.terms.carry === true && line.isSuperseded !== true;
+      return (isPlannedAgain ? undefined : endingStale(line)) ?? { allowed: true, leadsTo: judgement.leadsTo };
+    });
   return {
     ...(view.plan.isProcedure && { continue: await continuing(), back: await continuing(true) }),
     plan: line.plan,
     state,
-    approve: await withRole("approve", async () => {
-      const asked = await judgeDecision(context, view, "approve");
-      if (asked.kind === "refused") return refused(asked);
-      const request = { approver: actor, isUser: isUser(caller), credential, hold: "start" } as const;
-      const judgement = await judgeApproval(context, view, request);
-      if (judgement.kind === "repeat") return refused({ code: "already-approved", message: judgement.message });
-      if (judgement.kind === "refused") return refused(judgement);
-      return endingStale(line) ?? { allowed: true, leadsTo: judgement.leadsTo };
-    }),
+    approve: await approval(),
+    approveChange: await approval(true),
     reject: await decision("reject"),
     withdraw: await decision("withdraw"),
     apply: await withRole("apply", async () => {
@@ -91,7 +95,7 @@ export async function planActions(
   };
 }
 
-type ActionName = Exclude<keyof PlanActions, "plan" | "state" | "back">;
+type ActionName = Exclude<keyof PlanActions, "plan" | "state" | "back" | "approveChange">;
 
 async function hasNextCredentials({ store }: RequestContext, { plan }: PlanView): Promise<boolean> {
   if (plan.direction === "export") return false;

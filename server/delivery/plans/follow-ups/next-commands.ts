@@ -47,6 +47,7 @@ export async function nextCommands(
   // A refresh would end the catch-up.
   if (facts.change?.status === "pending" && facts.change.plan === plan)
     return [
+      { purpose: "try the late devices now", command: `tenure plan retry ${plan}` },
       { purpose: "stop the catch-up", command: `tenure plan cancel ${plan}` },
       { purpose: "undo it", command: `tenure plan revert ${plan}` },
     ];

@@ -10,7 +10,7 @@ import { supersededText } from "../../commits/superseded.ts";
 import type { Caller } from "../../../base/identity/caller.ts";
 import { requireCredentialsRight } from "../../../base/identity/restricted-fields.ts";
 import type { RequestContext } from "../../../inventory/request-context.ts";
-import { conflict } from "../../../base/request-error.ts";
+import { badRequest, conflict } from "../../../base/request-error.ts";
 import { findPlan } from "../find-plan.ts";
 import { readHeader, readSection } from "../../../base/stored/plan-document.ts";
 import { planScope } from "../../../base/stored/plan-scope.ts";
@@ -30,6 +30,7 @@ import { startLatePlan } from "./late-plan.ts";
 import { stepRefusal } from "../../procedures/continue-procedure.ts";
 import { followProcedure } from "../../procedures/start-procedure.ts";
 import { type Refusal, refusal } from "../decisions/refusal.ts";
+import { nextOccurrence } from "../../changes/read-window.ts";
 
 /** Paths travel in workflow payloads. */
 const MAX_PATHS = 200;
@@ -50,6 +51,8 @@ export async function refreshPlan(
   const follows = { kind: "refresh", plan } as const;
   const { scope, proposal, policy } = await readHeader(store, digest);
   if (scope.kind === "host" && proposal !== undefined) {
+    if ((permissions.at ?? permissions.until) !== undefined)
+      throw badRequest("the goal file of a host has no window; give --at with the approval");
     const source = { kind: "host", host: scope.host, goal: proposal, devices: [] } as const;
     return startPlan(context, {
       actor,
@@ -67,9 +70,10 @@ export async function refreshPlan(
       : { ...contents.options.rollout, ...permissions.rollout };
   // The format depends on the CLI that asks now.
   const { earlyFormat } = permissions;
+  const window = contents.options.window && nextOccurrence(contents.options.window, context.timeZone);
   const options = {
     ...contents.options,
-    ...permissionsOf({ ...contents.options, ...permissions, rollout, earlyFormat }),
+    ...permissionsOf({ ...contents.options, ...permissions, rollout, earlyFormat, window }, context.timeZone),
   };
   if (options.late !== undefined) return startLatePlan(context, view, { ...options.late, actor, follows }, options);
   return planAgain(context, view, { options, actor, follows, corrected });

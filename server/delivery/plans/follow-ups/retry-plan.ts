@@ -3,7 +3,7 @@ import type { DecisionAnswer } from "../../../../contract/api/plans/views.ts";
 import type { Output } from "../../../../contract/api/schema.ts";
 import type { List } from "../../../../contract/list.ts";
 import { PlanState } from "../../../../contract/plan-state.ts";
-import type { PlanSource } from "../../../../contract/workflows.ts";
+import { type PlanSource, workflowId } from "../../../../contract/workflows.ts";
 import { storeList } from "../../../../graph/documents/stored-list.ts";
 import type { PlanView } from "../../../../graph/reads.ts";
 import { findDevices } from "../../../inventory/devices/find-device.ts";
@@ -17,6 +17,8 @@ import type { GraphStore } from "../../../../graph/store.ts";
 import { continueProcedure } from "../../procedures/continue-procedure.ts";
 import { restartPlan } from "./restart-plan.ts";
 import { continuesProcedure, judgeRetry } from "./retry-scope.ts";
+import { CHANGE_SIGNAL } from "../../../../contract/activities/change.ts";
+import { firstPlanOf } from "../lifecycle/read-change.ts";
 
 export async function retryPlan(
   context: RequestContext,
@@ -35,10 +37,23 @@ export async function retryPlan(
     await store.recordRefusal({ plan, what: "retry", actor, code, message, key: `${plan}/${retry.id}` });
     throw conflict(code, message, remedy);
   }
+  if (scope.kind === "late") return tryLateDevices(context, view, scope.devices);
   await restartPlan(context, view, retry, await retrySource(store, view, await storeList(store, scope.devices)));
   const isWidened = named.length > 0 && scope.devices.length > new Set(named).size;
   const notice = isWidened ? `plan ${plan} is all-or-nothing, so all its devices are retried` : undefined;
   return { plan, state: PlanState.applying, notice };
+}
+
+/** The workflow of the change tries them now, instead of in its next round. */
+async function tryLateDevices(
+  context: RequestContext,
+  view: PlanView,
+  ids: readonly string[],
+): Promise<DecisionAnswer> {
+  for (const id of ids) context.retryTimes.set(id, Date.now());
+  const change = firstPlanOf(await context.store.planIndex(), view).plan.plan;
+  await context.temporal.signal(workflowId.deliverChange(change), CHANGE_SIGNAL);
+  return { plan: view.plan.plan, state: view.state };
 }
 
 export async function retrySource(store: GraphStore, { plan }: PlanView, devices: List<string>): Promise<PlanSource> {

@@ -19,8 +19,11 @@ import { mayStart } from "../start-gate.ts";
 import type { GoalContext } from "../staleness/changed-goals.ts";
 import { isWindowLost } from "../../../../contract/lost-window.ts";
 import { quarantineOf } from "../../../inventory/transactions/quarantined.ts";
+import { catchesUp } from "../../../../plan/lifecycle/late-devices.ts";
+import { lateDevicesOf } from "../lifecycle/plan-questions.ts";
 
-export type RetryScope = { readonly kind: "devices"; readonly devices: readonly string[] } | Refusal;
+/** `late`: the plan has no operations for these devices. They catch up with plans of their own. */
+export type RetryScope = { readonly kind: "devices" | "late"; readonly devices: readonly string[] } | Refusal;
 
 /** A retry of a stopped procedure continues it. It must not confirm the step at which a running one waits. */
 export function continuesProcedure({ plan, state }: PlanView): boolean {
@@ -30,13 +33,19 @@ export function continuesProcedure({ plan, state }: PlanView): boolean {
 /** `named` holds device ids; none means every device that failed. */
 export async function judgeRetry(context: GoalContext, view: PlanView, named: readonly string[]): Promise<RetryScope> {
   const scope = await retryScope(context.store, view, named);
-  if (scope.kind === "refused") return scope;
+  if (scope.kind === "refused") return (await lateScope(context.store, view, named)) ?? scope;
   const start = await mayStart(context, view, { trigger: "retry", only: scope.devices });
   if (start.kind === "start") return scope;
   // A plan that has started cannot be held again.
   const { code, message, remedy } = start.reason;
   const inWindow = `retry it in a window, or run: tenure plan refresh ${view.plan.plan}`;
   return refusal(code, message, isWindowLost(start.reason) ? inWindow : remedy);
+}
+
+async function lateScope(store: GraphStore, view: PlanView, named: readonly string[]): Promise<RetryScope | undefined> {
+  const late = (await lateDevicesOf(store, view)).filter(catchesUp).map(({ id }) => id);
+  if (late.length === 0 || named.some((id) => !late.includes(id))) return undefined;
+  return { kind: "late", devices: named.length === 0 ? late : named };
 }
 
 async function retryScope(store: GraphStore, view: PlanView, named: readonly string[]): Promise<RetryScope> {

@@ -30,7 +30,7 @@ export async function revertPlan(
   const link = { kind: "revert", plan } as const;
   if (view.plan.isProcedure) {
     refuseChangeOptions(change);
-    const inherits = procedureOptions({ ...change, ...inherited(options, change) });
+    const inherits = procedureOptions({ ...change, ...inherited(options, change) }, context.timeZone);
     return followProcedure(context, view, { actor, options: inherits, follows: link });
   }
   const hasSwitched = switchesCredentials(options);

@@ -17,7 +17,7 @@ export async function rivalHoldWarning(context: HoldContext, view: PlanView): Pr
     if (names.size === 0) continue;
     return (
       `plan ${other.plan.plan} is also held for ${namesText([...names])}, and the plan that runs first can make the ` +
-      "other stale. To apply both, refresh them and approve them with --carry"
+      "other stale. To apply both, refresh them and use tenure approve"
     );
   }
   return undefined;

@@ -52,9 +52,11 @@ export function hasOtherPolicies({ policies }: RequestContext): boolean {
   return policies?.alert() !== undefined;
 }
 
-/** When a late device was last read. */
-export function lastAnswer({ readTimes }: RequestContext, work: DeviceWork): number | undefined {
-  return work.kind === "catch-up" ? readTimes.get(work.device) : undefined;
+/** When a late device was last read, or a person said that it is back. */
+export function lastAnswer({ readTimes, retryTimes }: RequestContext, work: DeviceWork): number | undefined {
+  if (work.kind !== "catch-up") return undefined;
+  const times = [readTimes.get(work.device), retryTimes.get(work.device)].filter((time) => time !== undefined);
+  return times.length === 0 ? undefined : Math.max(...times);
 }
 
 function keyOf(work: Planning): string {

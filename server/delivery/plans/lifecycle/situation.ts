@@ -39,7 +39,8 @@ export async function observeChange(context: RequestContext, view: PlanView): Pr
   const staleness = new Map<string, readonly Reason[]>();
   for (const plan of change.plans.filter(dependsOnStaleness)) staleness.set(plan.id, await stalenessOf(context, plan));
   const halt = await unlessPruned(haltOf(context, currentPlan(change)));
-  return { change, situation: { now, staleness, halt, obstacles: await obstaclesOf(context, change, now) } };
+  const obstacles = await obstaclesOf(context, change, now);
+  return { change, situation: { now, zone: context.timeZone, staleness, halt, obstacles } };
 }
 
 /** The plan of a late device is not replaced before its start. */

@@ -76,7 +76,10 @@ export async function progressOf(
   switch (catchUp.kind) {
     case "due": {
       const obstacle = situation.obstacles?.get(id);
-      const message = obstacle === undefined ? `gets it when it answers${untilText(partial)}` : `waits: ${obstacle}`;
+      const message =
+        obstacle === undefined
+          ? `gets it when it answers${untilText(partial, context.timeZone)}`
+          : `waits: ${obstacle}`;
       return { state: "waiting", message };
     }
     case "under-way": {

@@ -64,7 +64,7 @@ export function planSteps(server: ServerContext): Pick<GraphActivities, "storePl
       await admitPrepared(context, { body: request.body, sections, anyDevice });
       const named = await reviewSections(context, request);
       await admitPlanned(context, { request, sections: named, unread });
-      const { test, agent } = request.options;
+      const { test, agent, window } = request.options;
       const ownershipOnly = ownershipMode(request.submission);
       const effects = await effectsOf(context, request);
       const leaving = await decommissionedDevices(context, request);
@@ -99,6 +99,7 @@ export function planSteps(server: ServerContext): Pick<GraphActivities, "storePl
         ...requirement,
         ...(test === undefined ? {} : { test }),
         ...(agent === undefined ? {} : { agent }),
+        ...(window === undefined ? {} : { window }),
         ...(ownershipOnly === undefined ? {} : { ownershipOnly }),
         ...(leaving.length === 0 ? {} : { decommissioned: leaving.map(({ name }) => name).sort() }),
         ...effects,

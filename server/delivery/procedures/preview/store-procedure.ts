@@ -51,7 +51,10 @@ async function procedureRecord(context: ServerContext, submitted: StoreRequest):
   const steps = await loadSteps(context, submitted);
   const terms = await procedureTerms(context, submitted.request, steps);
   refuseDrainedPartner(terms, steps);
-  const header = await procedureHeader(context, terms, steps);
+  const header = {
+    ...(await procedureHeader(context, terms, steps)),
+    ...(options.window && { window: options.window }),
+  };
   const sections = steps.flatMap(({ round, index, forward }) => {
     const marks = isTemporary(terms.rounds[round]?.steps ?? [], index) ? ({ isTemporary: true } as const) : {};
     return forward.sections.map((section) => ({ ...section, ...marks }));

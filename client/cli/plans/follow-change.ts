@@ -1,0 +1,100 @@
+/** Follows a change through its plans, and prints its status. */
+import { setTimeout as pause } from "node:timers/promises";
+import type { ChangeSummary } from "../../../contract/api/plans/change.ts";
+import type { PlanDetail } from "../../../contract/api/plans/views.ts";
+import { PlanState } from "../../../contract/plan-state.ts";
+import { isChangedDevice } from "../../../plan/lifecycle/lasting-approvals.ts";
+import { ExitCode } from "../exit-code.ts";
+import type { Session } from "../session.ts";
+import { followProgress } from "./follow-plan.ts";
+import { nextSteps } from "./next-steps.ts";
+import { exitCodeOfState, resultLines } from "./plan-text.ts";
+import { awaitDetail } from "./standing-plan.ts";
+
+const POLL_MS = 250;
+/** How long to wait for the plan of a late device that is expected to answer. */
+const CATCH_UP_MS = 20_000;
+
+/** Returns the current plan once the change has ended, or waits for a person, a window or a device that is down. */
+export async function followToRest(session: Session, id: string, { isRetry = false } = {}): Promise<PlanDetail> {
+  let plan = await awaitDetail(session, id);
+  let lastWork = performance.now();
+  for (;;) {
+    const current = plan.change?.plan ?? plan.plan;
+    if (plan.state === PlanState.applying) await followProgress(session, plan.plan);
+    else if (current === plan.plan) {
+      const isWorking = isBeingPlanned(plan);
+      if (isWorking) lastWork = performance.now();
+      const mayCatchUp = expectsCatchUp(plan, isRetry) && performance.now() - lastWork < CATCH_UP_MS;
+      if (!isWorking && !mayCatchUp) return plan;
+      session.progress.show(isWorking ? "planning again" : "waiting for late devices");
+      await pause(POLL_MS);
+    }
+    if (plan.state === PlanState.applying) lastWork = performance.now();
+    plan = await awaitDetail(session, current);
+  }
+}
+
+/** Tenure is replacing a stale plan, or is bringing the change to a late device. */
+function isBeingPlanned({ state, change, isPlannedAgain }: PlanDetail): boolean {
+  if (change?.status === "scheduled") return state !== PlanState.held || isPlannedAgain === true;
+  return change?.status === "pending" && change.plans.some((each) => each.state === PlanState.applying);
+}
+
+/** A device that is late only because of an unrelated change gets its own plan at once. */
+function expectsCatchUp({ change, outcomes, lateDevices = [] }: PlanDetail, isRetry: boolean): boolean {
+  const hasChanged = outcomes.some(({ name, reason }) => lateDevices.includes(name) && isChangedDevice(reason?.code));
+  return change?.status === "pending" && (isRetry || hasChanged);
+}
+
+/** `approved`: the plan that the reader has just decided on. */
+export async function printChange(session: Session, plan: PlanDetail, approved: string): Promise<ExitCode> {
+  const next = await nextSteps(session, plan);
+  const outcome = plan.outcomes.length === 0 && plan.state !== PlanState.applied ? [] : resultLines(plan);
+  session.result(plan, () => [statusLine(plan), ...outcome, ...next]);
+  return exitCodeOf(plan, approved);
+}
+
+function statusLine(plan: PlanDetail): string {
+  if (plan.change === undefined) return `Plan ${plan.plan} is ${plan.state}.`;
+  return `Change ${plan.change.id} ${statusText(plan.change, plan)}.`;
+}
+
+function statusText({ status, reason }: ChangeSummary, { state, waitsFor, outcomes }: PlanDetail): string {
+  switch (status) {
+    case "needs-approval":
+      return reason === undefined ? `needs approval: ${waitsFor ?? state}` : `needs approval again: ${reason}`;
+    case "scheduled":
+      return state === PlanState.held && waitsFor !== undefined
+        ? `is scheduled: it waits for ${waitsFor}`
+        : "is scheduled";
+    case "pending":
+      return state === PlanState.partial ? `is pending ${reason ?? ""}` : `is pending: ${reason ?? state}`;
+    case "needs-attention":
+      // The lines of the devices follow, and give the cause.
+      return `needs attention: ${outcomes.length > 0 ? `its plan is ${state}` : (reason ?? state)}`;
+    case "cancelled":
+      return `is cancelled: ${reason ?? state}`;
+    case "applying":
+    case "applied":
+      return `is ${status}`;
+  }
+}
+
+function exitCodeOf({ plan, state, change }: PlanDetail, approved: string): ExitCode {
+  switch (change?.status) {
+    case "needs-approval":
+      return plan === approved && state === PlanState.waiting ? ExitCode.ok : ExitCode.stale;
+    case "pending":
+      return ExitCode.waiting;
+    case "needs-attention":
+    case "cancelled":
+      return state === PlanState.stale ? ExitCode.stale : ExitCode.failed;
+    case "scheduled":
+    case "applying":
+    case "applied":
+      return ExitCode.ok;
+    case undefined:
+      return exitCodeOfState(state);
+  }
+}

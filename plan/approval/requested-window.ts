@@ -1,0 +1,35 @@
+/** The window that the author asks for. It is in the plan's digest, and every approval stays inside it. */
+import type { PlanHeader } from "../documents/plan-document.ts";
+import { appointmentText, timestampText } from "../text/time-text.ts";
+import type { WindowRequest } from "./approval-window.ts";
+
+export type RequestedWindow = NonNullable<PlanHeader["window"]>;
+
+/** The length of a window that has only a start. Without an end, Saturday night's change could run on Monday morning. */
+export const DEFAULT_WINDOW_MS = 4 * 3_600_000;
+
+export function timesOf({ at, until }: RequestedWindow): { readonly at: number | undefined; readonly until: number } {
+  return { at: at === undefined ? undefined : Date.parse(at), until: Date.parse(until) };
+}
+
+/** `from Sat 12 Jan 2030 22:00 CET until Sun 13 Jan 2030 02:00 CET`. */
+export function requestedText(window: RequestedWindow, zone: string): string {
+  const { at, until } = timesOf(window);
+  return `${at === undefined ? "" : `from ${appointmentText(at, zone)} `}until ${appointmentText(until, zone)}`;
+}
+
+/** The part of an approval's times that lies in the window, or why there is none. */
+export function insideWindow(
+  approval: WindowRequest,
+  window: RequestedWindow,
+  { now, zone }: { readonly now: number; readonly zone: string },
+): WindowRequest | string {
+  const requested = timesOf(window);
+  if (requested.until <= now) return `its window ended at ${timestampText(requested.until, zone)}`;
+  const asked = `it is requested ${requestedText(window, zone)}`;
+  if (approval.hold === "hold" && requested.at !== undefined) return `${asked}, so it cannot be held`;
+  const starts = [approval.at, requested.at].filter((time) => time !== undefined);
+  const at = starts.length === 0 ? undefined : Math.max(...starts);
+  const until = Math.min(approval.until ?? Infinity, requested.until);
+  return until > (at ?? 0) ? { hold: approval.hold, at, until } : `${asked}, and this approval is for another time`;
+}
