@@ -130,7 +130,7 @@ test("a plan is saved, read without a server, and approved by the digest that th
   const elsewhere = (...args: readonly string[]) => runInProcess(args, { TENURE_HOME: "/nonexistent" });
   const { out } = await elsewhere("plan", "show", file);
   expect(out).toMatch(/- +mtu 1400 +\(reverts to default 1500\)/u);
-  const [, approve = ""] = /^To approve:\n +tenure (.*)$/mu.exec(out) ?? [];
+  const [, approve = ""] = /^To approve: tenure (.*)$/mu.exec(out) ?? [];
 
   writeFileSync(`${file}.changed`, readFileSync(file, "utf8").replace("1400", "1401"));
   const changed = await elsewhere("plan", "show", `${file}.changed`);

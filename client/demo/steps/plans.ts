@@ -74,7 +74,7 @@ export interface Ending {
   readonly revision: number | undefined;
 }
 
-/** The person (or `--yes`) approves the digest; `plan approve` waits for the end. */
+/** The person (or `--yes`) approves the digest; `tenure approve` waits for the end. */
 export function approve(expected: Ending): Step {
   return async (stage) => apply(stage, await askForApproval(stage), expected);
 }
@@ -83,7 +83,7 @@ export function approve(expected: Ending): Step {
 export async function askForApproval(stage: Stage): Promise<readonly string[]> {
   const { plan, digest } = stage.planInHand();
   await stage.narrator.ask(`Approve plan ${plan} with digest ${digest.slice(0, 12)}..?`);
-  return ["plan", "approve", plan, "--digest", digest];
+  return ["approve", plan, "--digest", digest];
 }
 
 export function retry(expected: Ending): Step {

@@ -76,7 +76,7 @@ class Lab {
   }
 
   async approve({ plan, digest }) {
-    await this.run(`tenure plan approve ${plan} --digest ${digest}`);
+    await this.run(`tenure approve ${plan} --digest ${digest}`);
   }
 
   edit(name, before, after) {

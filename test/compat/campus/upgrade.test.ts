@@ -25,7 +25,7 @@ async function run(line: string, expectedCode = 0): Promise<string> {
   return text;
 }
 
-const approve = (plan: string) => run(/plan approve \S+ --digest \w+/u.exec(plan)![0]);
+const approve = (plan: string) => run(/approve \S+ --digest \w+/u.exec(plan)![0]);
 const changesIn = (text: string) => text.match(/(?<=^ {2})[-+~>] (?!create ).*?(?= secret |$)/gmu) ?? [];
 
 test("lines that had no pattern keep their owners and revisions", async () => {

@@ -520,7 +520,7 @@ describe("plans", () => {
       paths: ["/lab:dns", "/lab:ports"],
     });
     const digest = await putPlan(api.store, { id: started.input.plan, device: R1, moduleSet, state: States.waiting });
-    expect((await created).out).toContain(`tenure plan approve ${started.input.plan} --digest ${digest}`);
+    expect((await created).out).toContain(`tenure approve ${started.input.plan} --digest ${digest}`);
     expect(existsSync(file)).toBe(true);
   });
 });

@@ -69,7 +69,7 @@ async function follow(
   expect(commands).toHaveLength(shown.length);
   let [last, all] = ["", ""];
   for (const [index, command] of commands.entries()) {
-    const [, PLAN, DIGEST] = /plan approve (\S+) --digest (\w+)/u.exec(last) ?? [];
+    const [, PLAN, DIGEST] = /tenure approve (\S+) --digest (\w+)/u.exec(last) ?? [];
     const known: Readonly<Record<string, string | undefined>> = { ...values, PLAN, DIGEST };
     const words = [...command.matchAll(/"\$?([^"]*)"|\S+/gu)].map(([bare, quoted]) => quoted ?? bare);
     last = await tenure(0, ...words.map((word) => known[word] ?? word));

@@ -41,7 +41,7 @@ async function follow(guide: string, setup: string, folder = ""): Promise<void> 
         await start(`${setup}exec ${command}`, shown);
         continue;
       }
-      const [, plan = "", digest = ""] = /plan approve (\S+) --digest (\w+)/u.exec(last) ?? [];
+      const [, plan = "", digest = ""] = /tenure approve (\S+) --digest (\w+)/u.exec(last) ?? [];
       const { code, output } = await shell(setup + command.replace("PLAN", plan).replace("DIGEST", digest));
       expect(code, `${command}\n${output}`).toBe(Number(/# exits with (\d)/u.exec(command)?.[1] ?? 0));
       expect(output, command).toContain(shown);

@@ -88,7 +88,7 @@ it("adds, imports, changes and checks a device with the example provider", async
     "jumbo.yaml",
     mtuService({ name: "jumbo", definition: "mtu", mtu: 9000, targets: ["box1"] }),
   );
-  const [approve] = /plan approve \S+ --digest \w+/u.exec(await tenure(["service", "put", service]))!;
+  const [approve] = /approve \S+ --digest \w+/u.exec(await tenure(["service", "put", service]))!;
   await tenure(approve.split(" "));
   expect(device.running).toEqual(config({ mtu: 9000 }));
   await tenure(["drift", "box1"]);

@@ -2,7 +2,7 @@
 import { instanceDocument } from "../documents.ts";
 import { pathOf } from "../notation.ts";
 import { filesOf } from "../requests.ts";
-import { CALENDARS, type Change, SERVICES, placesOf } from "./reference.ts";
+import { CALENDARS, SERVICES, placesOf } from "./reference.ts";
 import type { ChangeStep, Windows } from "./steps.ts";
 
 const MONDAY = Date.UTC(2030, 0, 7);
@@ -47,10 +47,14 @@ export function changeRequest(
   return ["/services", { ...options, files: filesOf([document], undefined), repair: false }];
 }
 
-export function approvalTerms({ carry, from, until }: Change, today: number): object {
+/** Every second change that has an end states its window in the request, and is approved as `tenure approve` does. */
+export function isRequestedWindow({ lasts }: ChangeStep, value: string): boolean {
+  return lasts !== undefined && Number(value) % 2 === 0;
+}
+
+export function windowTerms({ startsIn, lasts }: ChangeStep, today: number): object {
   return {
-    carry,
-    ...(from > today && { at: openingOf(from) }),
-    ...(until < Infinity && { until: timeOf(until, HOURS.closes) }),
+    ...(startsIn > 0 && { at: openingOf(today + startsIn) }),
+    ...(lasts !== undefined && { until: timeOf(today + startsIn + lasts - 1, HOURS.closes) }),
   };
 }

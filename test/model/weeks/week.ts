@@ -11,7 +11,14 @@ import { expectNone } from "../trial.ts";
 import { desiredFaults, restFaults, writeFaults } from "./laws.ts";
 import { type ChangePlans, desiredNodes, plansOf, reportOf, reviewOf, runningNodes, writesTo } from "./observe.ts";
 import { type Change, FIRST_NODES, WeekModel, type Write, placesOf } from "./reference.ts";
-import { approvalTerms, changeRequest, freezeCalendar, openingOf, windowCalendars } from "./requests.ts";
+import {
+  changeRequest,
+  freezeCalendar,
+  isRequestedWindow,
+  openingOf,
+  windowCalendars,
+  windowTerms,
+} from "./requests.ts";
 import { situationsIn } from "./situations.ts";
 import type { ChangeStep, WeekStep, Windows } from "./steps.ts";
 import { type Decision, decide } from "./decide.ts";
@@ -133,7 +140,10 @@ export class Week {
     const model = this.#model;
     const value = model.newValue();
     const devices = devicesOf(placesOf(step.subject));
-    const answer = await this.#product.submit(...changeRequest(step, value));
+    const window = windowTerms(step, model.day);
+    const isRequested = isRequestedWindow(step, value);
+    const [route, request] = changeRequest(step, value);
+    const answer = await this.#product.submit(route, isRequested ? { ...request, ...window } : request);
     if (answer.kind !== "planned") {
       const down = devices.filter((device) => model.down.has(device));
       const mayFail = step.policy === "all-or-nothing" ? down.length > 0 : down.length === devices.length;
@@ -144,7 +154,7 @@ export class Week {
     const change = model.describe(step, value, plan);
     const asked = Object.fromEntries(Object.entries(change.shown).map(([place, old]) => [place, `${old} -> ${value}`]));
     expectNone(tableFaults("plan laws 1 and 3: the review", await reviewOf(this.#product, digest), asked));
-    const terms = { digest, ...approvalTerms(change, model.day) };
+    const terms = isRequested ? { digest, change: step.carry } : { digest, carry: step.carry, ...window };
     const refusal = await this.#post({ plan, verb: "approve", body: terms });
     if (refusal === undefined) return void model.changes.push(change);
     const isRight = refusal === "no-window" && !model.hasWindows(change);

@@ -19,7 +19,7 @@ const START_STATES: Readonly<Record<string, readonly string[]>> = {
     "tenure discover '*' --out network/services",
     "git add . && git commit -m 'Adopt the network'",
     "tenure service put network/ --origin net/network --adopt",
-    "tenure plan approve PLAN --digest DIGEST",
+    "tenure approve PLAN --digest DIGEST",
   ],
 };
 

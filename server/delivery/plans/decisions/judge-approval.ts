@@ -17,7 +17,7 @@ import { approvalsOf } from "../lifecycle/read-change.ts";
 import { mayStart } from "../start-gate.ts";
 import { type Approver, checkApproval } from "./approval-rules.ts";
 import { type Refusal, refusal } from "./refusal.ts";
-import { insideWindow } from "../../../../plan/approval/requested-window.ts";
+import { insideWindow, timesOf } from "../../../../plan/approval/requested-window.ts";
 import { readHeader } from "../../../base/stored/plan-document.ts";
 import { defaultExpiry, whyNotLasting } from "./change-approval.ts";
 
@@ -109,8 +109,13 @@ async function boundWindow(
 ): Promise<WindowRequest | Refusal> {
   const { window } = await readHeader(store, digest);
   const bound = window === undefined ? request : insideWindow(request, window, { now: times.now, zone });
-  if (typeof bound === "string")
-    return refusal("bad-window", `plan ${plan}: ${bound}. To move the window: tenure plan refresh ${plan} --at TIME`);
+  if (typeof bound === "string") {
+    const hasEnded = window !== undefined && timesOf(window).until <= times.now;
+    const advice = hasEnded
+      ? `To request the same time in the next week: tenure plan refresh ${plan}`
+      : "Approve it without a time";
+    return refusal("bad-window", `plan ${plan}: ${bound}. ${advice}`);
+  }
   const problem = windowRefusal(request, times) ?? windowRefusal(bound, times);
   return problem === undefined ? bound : refusal("bad-window", problem);
 }
