@@ -79,6 +79,7 @@ export async function connectTemporal(options: TemporalClientOptions): Promise<T
     state: (id) => read(() => state(handle(id))),
     closedAt: async (id) => (await read(() => handle(id).describe().catch(ignoreClosed)))?.closeTime?.getTime(),
     running: () => read(() => running(client, scope)),
+    countRunning: () => read(async () => (await client.workflow.count(runningQuery(scope))).count),
     planningWorkflows: () =>
       liveness.read(() => within(QUERY_TIMEOUT_MS, () => running(client, scope, PLANNING))).catch(() => []),
     origin: (id) => read(() => origin(handle(id))),
@@ -100,8 +101,12 @@ export async function connectTemporal(options: TemporalClientOptions): Promise<T
 
 const PLANNING = ' AND WorkflowType IN ("changeService", "planAndApply", "previewProcedure")';
 
+function runningQuery(scope: string): string {
+  return `TaskQueue = "${scoped(scope, TaskQueue.workflows)}" AND ExecutionStatus = "Running"`;
+}
+
 async function running(client: Client, scope: string, filter = ""): Promise<readonly string[]> {
-  const query = `TaskQueue = "${scoped(scope, TaskQueue.workflows)}" AND ExecutionStatus = "Running"${filter}`;
+  const query = `${runningQuery(scope)}${filter}`;
   const ids: string[] = [];
   for await (const { workflowId } of client.workflow.list({ query })) ids.push(unscoped(workflowId));
   return ids;

@@ -91,7 +91,9 @@ export interface TemporalPort {
   terminate(id: string, reason: string): Promise<void>;
   /** The ids of all running workflows. The list may be a few seconds old. */
   running(): Promise<readonly string[]>;
-  /** The same for those that compile, plan or apply a change. Empty if Temporal does not reply at once. */
+  /** The length of that list, at a small part of its cost. */
+  countRunning(): Promise<number>;
+  /** The ids of the running workflows that compile, plan or apply a change. Empty if Temporal does not reply at once. */
   planningWorkflows(): Promise<readonly string[]>;
   /** Undefined unless the workflow is running. */
   origin(id: string): Promise<RunOrigin | undefined>;

@@ -140,6 +140,7 @@ test("a running submission is listed with its author, until a cancel has ended i
   } as const;
   await temporal.start({ workflow: "changeService", id: "change/s-0", input, reuse: "once" });
   await expect.poll(() => temporal.planningWorkflows()).toContain("change/s-0");
+  await expect.poll(async () => (await temporal.countRunning()) - (await temporal.running()).length).toBe(0);
   expect(await temporal.origin("change/s-0")).toEqual({
     actor: "tester",
     title: "no jumbo",

@@ -26,6 +26,9 @@ import { lateDevices } from "../../../../plan/lifecycle/late-devices.ts";
 const IDLE_MS = 60_000;
 /** One look at many held plans is slow. The task's own rest would also count a wait for the store. */
 const REST = { factor: 4, longestMs: 10_000 };
+/** One workflow may end while another starts, which leaves their number the same. */
+const RELIST_MS = 600_000;
+
 /** Returns the function that stops it. */
 export function signalChanges(context: RequestContext): () => Promise<void> {
   const signals = new ChangeSignals(context);
@@ -45,6 +48,8 @@ class ChangeSignals {
   #restUntil = 0;
   #isFirstCheck = true;
   #suspects: ReadonlySet<string> = new Set();
+  /** The last comparison with Temporal's list, if it found every workflow. */
+  #agreed: { readonly record: number; readonly running: number; readonly time: number } | undefined;
 
   constructor(context: RequestContext) {
     this.#context = context;
@@ -84,7 +89,8 @@ class ChangeSignals {
     // A server that has just started may be given its Temporal back, or be told that it lost data.
     const isFirst = this.#isFirstCheck;
     this.#isFirstCheck = false;
-    if (isFirst) return;
+    if (isFirst || (await this.#stillAgrees())) return;
+    const record = store.journal.last.n;
     const running = new Set(await temporal.running());
     const prefix = workflowId.deliverChange("");
     const known = [...this.#told.keys()];
@@ -95,6 +101,18 @@ class ChangeSignals {
     for (const id of unknown) await temporal.signal(id, CHANGE_SIGNAL);
     const open = await store.plans(OPEN_PLAN_STATES);
     this.#suspects = await checkPlanWorkflows(this.#context, { open, running, suspects: this.#suspects }, run);
+    const hasEveryPlan = open.every(({ plan }) => running.has(workflowId.planAndApply(plan.plan)));
+    const agrees = hasEveryPlan && lost.length === 0 && unknown.length === 0;
+    this.#agreed = agrees ? { record, running: running.size, time: Date.now() } : undefined;
+  }
+
+  /** Listing thousands of waiting workflows would be most of an idle Temporal's load. Counting them is cheap. */
+  async #stillAgrees(): Promise<boolean> {
+    const { store, temporal } = this.#context;
+    const agreed = this.#agreed;
+    if (agreed?.record !== store.journal.last.n) return false;
+    if (Math.abs(Date.now() - agreed.time) > RELIST_MS) return false;
+    return (await temporal.countRunning()) === agreed.running;
   }
 
   #tellAgain(changes: readonly string[]): void {
