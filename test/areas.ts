@@ -354,7 +354,7 @@ export const AREAS: readonly Area[] = [
     tests: [
       ...tests("integration/client", "*"),
       ...tests("integration/api", "api-cli"),
-      ...tests("pipeline", "bad-input everyday review story"),
+      ...tests("pipeline", "bad-input everyday quiet-plans review story"),
     ],
     story: tests("pipeline", "everyday"),
   },

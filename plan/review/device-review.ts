@@ -1,7 +1,7 @@
 /** One device's section as a diff with its notes. */
 import { sortNaturally } from "../../model/natural-order.ts";
 import { isWithin, parentPathText } from "../../model/path.ts";
-import { causeText } from "../attribute.ts";
+import { shownCause } from "./shown-cause.ts";
 import {
   type PlanDirection,
   type PlanSection,
@@ -13,17 +13,34 @@ import type { SourceChange } from "../documents/source-change.ts";
 import { type Finding, findingPaths } from "../finding.ts";
 import { IMPACT_CLASSES, type ImpactClass } from "../operation.ts";
 import { checkText, stateNotes } from "../text/check-text.ts";
-import { warningsOf } from "../text/write-text.ts";
+import { writeLimits } from "../text/write-text.ts";
 import type { ListOrders } from "./list-orders.ts";
 import { type Change, changeKind, nestedDiff, withImpliedDeletes } from "./nested-diff.ts";
-import { type Note, findingNote, note, ownershipNote, risk, warning, topicNote } from "./notes.ts";
+import {
+  type Note,
+  bookkeeping,
+  findingNote,
+  isStandingFact,
+  note,
+  ownershipNote,
+  risk,
+  warning,
+  topicNote,
+} from "./notes.ts";
 import { type NamedObject, objectsBehind, objectText, sourceNotes } from "./services/source-remarks.ts";
 import { type NodeText, nodeTextFor } from "./node-text.ts";
 import type { ChangeKind, ReviewBlock } from "./review.ts";
-import { LINE_BY_LINE, NOT_SAVED, NO_ROLLBACK } from "../text/device-limits.ts";
 import { grouped } from "../../model/grouped.ts";
+import { briefDiff } from "./brief/brief-diff.ts";
+import { limitsAtStake } from "./limits-at-stake.ts";
+import { deletionsOf, removalNotes } from "./removal-notes.ts";
 
-export interface DeviceChanges extends Pick<ReviewBlock, "cause" | "lines"> {
+interface Diff extends Pick<ReviewBlock, "cause" | "lines"> {
+  /** Only one device of a block needs them. Absent: they follow from `lines`. */
+  readonly briefLines?: ((isLinked: boolean) => ReviewBlock["lines"]) | undefined;
+}
+
+export interface DeviceChanges extends Diff {
   readonly name: string;
   readonly notes: readonly Note[];
   /** `lines` with the URLs of NetBox objects, which only a block of one device can show. */
@@ -33,9 +50,9 @@ export interface DeviceChanges extends Pick<ReviewBlock, "cause" | "lines"> {
 export interface DeviceReview extends DeviceChanges {
   readonly kinds: readonly ChangeKind[];
   /** The changes that no document asked for. They are not among `lines`. */
-  readonly repairs?: Pick<ReviewBlock, "cause" | "lines">;
+  readonly repairs?: Diff;
   /** The changes of earlier commits that were not applied. They are not among `lines` either. */
-  readonly inherited: readonly (Pick<ReviewBlock, "cause" | "lines"> & { readonly commit: string })[];
+  readonly inherited: readonly (Diff & { readonly commit: string })[];
 }
 
 type Drift = Extract<Finding, { readonly kind: "drift" }>;
@@ -78,39 +95,36 @@ export function reviewDevice(
   const repairs = written({ ...section, operations: section.operations.filter(isRepair) });
   const { cause, changes } = direction === "accept" ? accepted(section) : written(requested);
   const all = [...changes, ...inherited.flatMap((each) => each.changes), ...repairs.changes];
-  // A device's limits remain warnings beside these. Deleting unidentified management access has no impact class.
-  const isRisky = all.some((change) => change.risk !== undefined || change.op === "delete");
   const nodeText = nodeTextFor(orders);
   const objects = objectsBehind(requested, sources);
-  const linesWith = (text: (object: NamedObject) => string): ReviewBlock["lines"] =>
-    nestedDiff(
-      changes.map((change, index) => {
-        const object = objects[index];
-        return object
-          ? { ...change, remark: [change.remark ?? [], `NetBox ${text(object)}`].flat().join("; ") }
-          : change;
-      }),
-      orders,
-    );
+  const deletions = deletionsOf(section.operations);
+  const remarked = (isLinked: boolean): readonly Change[] =>
+    changes.map((change, index) => {
+      const object = objects[index];
+      if (object === undefined) return change;
+      const source = `NetBox ${objectText(object)}${isLinked ? ` ${object.url}` : ""}`;
+      return { ...change, remark: [change.remark ?? [], source].flat().join("; ") };
+    });
+  const diffOf = (part: Changes): Diff => ({
+    cause: part.cause,
+    lines: nestedDiff(part.changes, orders),
+    briefLines: () => briefDiff(part.changes, orders),
+  });
   return {
     name: section.name,
     cause,
-    lines: linesWith(objectText),
-    linkedLines: objects.length === 0 ? undefined : linesWith((object) => `${objectText(object)} ${object.url}`),
-    ...(repairs.changes.length > 0 && {
-      repairs: { cause: repairs.cause, lines: nestedDiff(repairs.changes, orders) },
-    }),
-    inherited: inherited.map((each) => ({
-      commit: each.commit,
-      cause: each.cause,
-      lines: nestedDiff(each.changes, orders),
-    })),
+    lines: nestedDiff(remarked(false), orders),
+    linkedLines: objects.length === 0 ? undefined : nestedDiff(remarked(true), orders),
+    briefLines: (isLinked) => briefDiff(remarked(isLinked), orders),
+    ...(repairs.changes.length > 0 && { repairs: diffOf(repairs) }),
+    inherited: inherited.map((each) => ({ commit: each.commit, ...diffOf(each) })),
     kinds: withImpliedDeletes(all).map(changeKind),
     notes: [
       ...sourceNotes(sources),
-      ...sortNaturally(section.services, ({ service }) => service).flatMap(({ service, lines }) =>
-        sortNaturally(lines, ({ path }) => path).flatMap((line) => ownershipNote(service, line, nodeText) ?? []),
-      ),
+      ...sortNaturally(section.services, ({ service }) => service).flatMap(({ service, lines }) => [
+        ...removalNotes(service, lines, deletions, nodeText),
+        ...sortNaturally(lines, ({ path }) => path).flatMap((line) => ownershipNote(service, line, nodeText) ?? []),
+      ]),
       ...(direction === "accept" ? acceptedNotes(section, nodeText) : findingNotes(section, direction, all, nodeText)),
       ...(section.effects ?? []).map(effectNote),
       ...(section.completeness === "complete" ? [] : [warning("only part of the running configuration was read.")]),
@@ -118,13 +132,8 @@ export function reviewDevice(
       ...stateNotes(section).map((text) => note(text)),
       ...[...(section.cli?.warnings ?? []), ...(section.cli?.unsure ?? [])].map((text) => warning(`${text}.`)),
       ...writeNotes(section),
-    ].map((each) => (isRisky ? besideRisk(each) : each)),
+    ].map(limitsAtStake(section, all)),
   };
-}
-
-/** A limit becomes a warning, except the one that the plan's list of commands already shows. */
-function besideRisk(each: Note): Note {
-  return each.limit === undefined || each.limit === LINE_BY_LINE.label ? each : risk(each.text);
 }
 
 function effectNote({ kind, message }: SectionEffect): Note {
@@ -143,7 +152,7 @@ function inheritedFrom({ causes }: OperationDocument, commits: ReadonlyMap<strin
 function written(section: PlanSection): Changes {
   const { operations } = section;
   const disruptive = disruptivePaths(section);
-  const causes = operations.map((operation) => operation.causes.map(causeText).join(" and "));
+  const causes = operations.map((operation) => operation.causes.map(shownCause).join(" and "));
   const cause = new Set(causes).size === 1 ? causes[0] : undefined;
   const changes = operations.map((operation, index) => ({
     ...operation,
@@ -161,6 +170,7 @@ function findingNotes(
 ): readonly Note[] {
   const isWritten = touches(findings.some(isTouchedDrift) ? changes : []);
   return inDisplayOrder(findings).map((finding) => {
+    if (direction === "change" && isStandingFact(finding)) return bookkeeping(findingNote(finding, nodeText));
     if (direction !== "change" || !isTouchedDrift(finding) || finding.op === "move" || isWritten(finding.path))
       return findingNote(finding, nodeText);
     const topic = finding.found === undefined ? "Already absent from the device" : "Already on the device";
@@ -220,11 +230,8 @@ function writeNotes({ operations, impact, write }: PlanSection): readonly Note[]
   const risks = IMPACT_CLASSES.flatMap((each) => (each in impact ? (RISKS[each]?.text ?? []) : [])).map(risk);
   if (write === undefined || operations.length === 0) return risks;
   return [
-    note(`Protocol ${write.protocol}, commit class ${write.commitClass}`),
+    bookkeeping(note(`Protocol ${write.protocol}, commit class ${write.commitClass}`)),
     ...risks,
-    ...warningsOf(write).map((text) => ({
-      ...risk(`${text}.`),
-      limit: [NO_ROLLBACK, LINE_BY_LINE, NOT_SAVED].find((each) => each.text === text)?.label,
-    })),
+    ...writeLimits(write).map(({ text, label }) => ({ ...risk(`${text}.`), limit: label })),
   ];
 }

@@ -50,7 +50,7 @@ function serviceDetails(
   const statedBeyond = stated.size - (affected.because.length - because.length);
   const more = Math.max(0, (affected.more ?? 0) - statedBeyond);
   const rest = { service: affected.service, status: affected.status, because, ...(more > 0 && { more }) };
-  const isStated = notes.length > 0 && because.length + more === 0;
+  const isStated = because.length + more === 0;
   return [
     ...sortNaturally(notes.map(warningText), String),
     ...(isStated ? [] : [inconsistencyText(rest, nodeTexts)]),

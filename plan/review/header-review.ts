@@ -24,6 +24,12 @@ import {
   adoptedInstances,
   adoptedLines,
 } from "./brief/adopted-services.ts";
+import { definitionName, isBuiltInKind } from "./services/document-label.ts";
+
+const POLICY_TEXTS = {
+  "all-or-nothing": "All-or-nothing: if one device fails, the others are rolled back.",
+  "per-device": "Per-device: if one device fails, the others keep the change.",
+};
 
 export function planTerms(header: PlanHeader): readonly string[] {
   const { scope } = header;
@@ -38,9 +44,19 @@ export function planTerms(header: PlanHeader): readonly string[] {
   ];
 }
 
+/** The state of a plan says who must approve it. With one device, both policies do the same. */
+export function usualTerms({ approval, sections = {}, unread = [] }: PlanHeader): readonly string[] {
+  const hasOneDevice = Object.keys(sections).length + unread.length <= 1;
+  return [POLICY_TEXTS["all-or-nothing"], ...(hasOneDevice ? [POLICY_TEXTS["per-device"]] : []), needsText(approval)];
+}
+
 export function approvalTerms({ approval, consent }: PlanHeader): readonly string[] {
+  return [needsText(approval), ...consentTerms(consent)];
+}
+
+function needsText(approval: PlanHeader["approval"]): string {
   const author = approval.author === "may-approve" ? "" : ", not from its author";
-  return [`Needs ${describeNeeds(approval)}${author} (policy ${approval.policy}).`, ...consentTerms(consent)];
+  return `Needs ${describeNeeds(approval)}${author} (policy ${approval.policy}).`;
 }
 
 function policyText({ scope, direction, policy, ownershipOnly, decommissioned }: PlanHeader): string {
@@ -52,18 +68,16 @@ function policyText({ scope, direction, policy, ownershipOnly, decommissioned }:
     return `Removes ${deviceRanges(decommissioned)} from Tenure and keeps the history. No device is contacted.`;
   if (ownershipOnly !== undefined) return "Changes ownership only. Nothing is sent to devices.";
   if (direction === "accept") return "Updates desired state only. Nothing is sent to devices.";
-  return policy === "all-or-nothing"
-    ? "All-or-nothing: if one device fails, the others are rolled back."
-    : "Per-device: if one device fails, the others keep the change.";
+  return POLICY_TEXTS[policy];
 }
 
-export function headerBlocks(header: PlanHeader, writes: Writes, cut?: Abridged): readonly ReviewBlock[] {
+export function headerBlock(header: PlanHeader, writes: Writes, cut?: Abridged): ReviewBlock {
   const { scope, instances = [], affected = [], changes = [] } = header;
   if (scope.kind === "host")
-    return [{ title: `Host ${scope.host}`, devices: [], lines: changes.flatMap(goalLines), notes: [] }];
+    return { title: `Host ${scope.host}`, devices: [], lines: changes.flatMap(goalLines), notes: [] };
   // The others are warnings.
   const repaired = affected.filter(({ status }) => status === "consistent");
-  return [{ ...servicesBlock(header, writes, cut), notes: statusNotes(repaired, instances) }];
+  return { ...servicesBlock(header, writes, cut), notes: statusNotes(repaired, instances) };
 }
 
 interface StatusChange {
@@ -106,7 +120,10 @@ export function servicesBlock(documents: Documents, writes: Writes, cut?: Abridg
     line("update", 0, counted(group.length, "service")),
     ...instanceLines(group[0]).slice(1),
   ]);
-  return { ...block, brief: { lines: [...rest, ...moved, ...(adopted.size === 0 ? [] : adoptedLines([...adopted]))] } };
+  return {
+    ...block,
+    brief: { isCounted: true, lines: [...rest, ...moved, ...(adopted.size === 0 ? [] : adoptedLines([...adopted]))] },
+  };
 }
 
 /** Groups of services whose only change is the same new origin, as when CI takes over a directory. */
@@ -215,7 +232,7 @@ export function instanceLines(instance: PlannedInstance): readonly DiffLine[] {
   if (after === undefined) return [line("delete", 0, `service ${service}`), ...allocations.map(allocationLine)];
   const details = [
     ...fieldLines("name", renamedFrom ?? service, service),
-    ...fieldLines("definition", before?.definition, after.definition),
+    ...definitionChange(before?.definition, after.definition),
     ...targetLines("create", after.targets, before?.targets ?? []),
     ...targetLines("delete", before?.targets ?? [], after.targets),
     ...parameterLines(before?.parameters, after.parameters),
@@ -226,6 +243,14 @@ export function instanceLines(instance: PlannedInstance): readonly DiffLine[] {
   const secret = valueText(after.parameters).includes("(redacted)") ? ", possibly in a secret parameter" : "";
   const remark = details.length === 0 ? `its document changed${secret}` : undefined;
   return [{ ...line(before === undefined ? "create" : "update", 0, `service ${service}`), remark }, ...details];
+}
+
+/** Each has the form `NAME VERSION`. */
+function definitionChange(before: string | undefined, after: string): readonly DiffLine[] {
+  const [old, next] = [before && definitionName(before), definitionName(after)];
+  if (!isBuiltInKind(after)) return fieldLines("definition", old, next);
+  if (old !== next) return fieldLines("kind", old, next);
+  return fieldLines(`version of kind ${next}:`, before?.slice(next.length + 1), after.slice(next.length + 1));
 }
 
 function allocationLine({ pool, key, value, effect }: PlannedAllocation): DiffLine {

@@ -9,7 +9,7 @@ import { keyWord, siblingNames, stepWords } from "./path-words.ts";
 import type { ChangeKind, DiffLine } from "./review.ts";
 import { type Step, pathSegments, stepOf } from "../../model/paths/path-text.ts";
 import { lineDiff } from "../text/line-diff.ts";
-import { cliDiff } from "./cli-diff.ts";
+import { type JoinLines, cliDiff } from "./cli-diff.ts";
 import { isJunosRoot, junosEntryWords } from "../../codec/set-text/junos-keywords.ts";
 import { ARGUMENT_KEY, KEYWORD_KEY } from "../../model/keyword-keys.ts";
 import { localName } from "../../model/path.ts";
@@ -53,13 +53,13 @@ export function withImpliedDeletes(changes: readonly Change[]): readonly Change[
 }
 
 /** Without its order, a list counts as user-ordered if an entry gets a position, or if it is inside a value. */
-export function nestedDiff(changes: readonly Change[], orders: ListOrders = {}): readonly DiffLine[] {
+export function nestedDiff(changes: readonly Change[], orders: ListOrders = {}, join?: JoinLines): readonly DiffLine[] {
   const asLines = changes.flatMap(({ lines, op, remark, risk }) =>
     lines ? { ...lines, remark, risk, isMove: op === "move" } : [],
   );
   if (asLines.length > 0)
     return [
-      ...cliDiff(asLines),
+      ...cliDiff(asLines, join),
       ...nestedDiff(
         changes.filter(({ lines }) => !lines),
         orders,

@@ -19,6 +19,8 @@ export interface Note {
   readonly node?: NodeFact;
   /** Present: the risk is true of every plan for the device, and a brief review has these words for it. */
   readonly limit?: string | undefined;
+  /** A brief review omits it beside changes. */
+  readonly isBookkeeping?: true;
 }
 
 export interface NodeFact {
@@ -38,6 +40,7 @@ export const note = (text: string): Note => ({ level: "note", text });
 export const warning = (text: string, topic?: string): Note => ({ level: "warning", text, ...(topic && { topic }) });
 export const risk = (text: string): Note => ({ level: "risk", text });
 export const nodeNote = (text: string, node: NodeFact): Note => ({ level: "note", text, node });
+export const bookkeeping = (each: Note): Note => ({ ...each, isBookkeeping: true });
 
 /** `TOPIC: DETAIL`. */
 export function topicNote(topic: string, { path }: Pick<NodeFact, "path">, detail: string): Note {
@@ -52,6 +55,22 @@ const UNVERIFIABLE = {
   "opaque-encoding": "the anydata content has another encoding",
   "trimmed-default": "the device omits defaults, and this one selects a case",
 } as const;
+
+const STANDING_KINDS: ReadonlySet<Finding["kind"]> = new Set([
+  "explicitness",
+  "server-default",
+  "unverifiable",
+  "read-warning",
+  "excluded-modules",
+  "validation-standing",
+]);
+
+/** It is true of the device with or without a change, and asks nothing of the change's reviewer. */
+export function isStandingFact(finding: Finding): boolean {
+  if (finding.kind === "unmanaged") return finding.effect === undefined;
+  if (finding.kind === "left-alone") return finding.reason === "device-made" || finding.reason === "reserved";
+  return STANDING_KINDS.has(finding.kind);
+}
 
 export function findingNote(finding: Finding, pathText: NodeText = pathWithValue): Note {
   if (finding.kind === "reference-cycle")
@@ -184,7 +203,7 @@ function inclusionReason(finding: FindingOf<"taken-along">, other: string): stri
   }[finding.reason];
 }
 
-/** Undefined if the diff already says it. Revision numbers are left out, so that devices can share the note. */
+/** Undefined for a removal, which `removalNotes` states. Revision numbers are left out, so that devices can share the note. */
 export function ownershipNote(
   service: string,
   line: ServiceLine,
@@ -192,17 +211,8 @@ export function ownershipNote(
 ): Note | undefined {
   const path = nodeText(line.path);
   switch (line.kind) {
-    case "removed": {
-      if (line.unowned === true)
-        return warning(`also deletes ${path}, which no service owns.`, "nodes that no service owns are also deleted");
-      const value = line.existedValue === undefined ? "" : ` with value ${valueText(line.existedValue)}`;
-      return line.existedSince === undefined
-        ? undefined
-        : warning(
-            `deletes ${path}, which existed${value} before service ${service}. With onRemove: restore, a removal keeps this node.`,
-            "nodes that existed before their service are deleted",
-          );
-    }
+    case "removed":
+      return undefined;
     case "kept": {
       const text = `Kept: ${nodeText(line.path, line.value)} (${keptReason(line, nodeText)})`;
       return nodeNote(text, { path: line.path, ...keptLabels(line) });
@@ -218,11 +228,13 @@ export function ownershipNote(
       };
     }
     case "taken":
-      return nodeNote(`Service ${service} takes ownership of the existing ${path}`, {
-        path: line.path,
-        topic: "Services take ownership",
-        subject: `Service ${service} takes ownership`,
-      });
+      return bookkeeping(
+        nodeNote(`Service ${service} takes ownership of the existing ${path}`, {
+          path: line.path,
+          topic: "Services take ownership",
+          subject: `Service ${service} takes ownership`,
+        }),
+      );
     case "missing": {
       const text =
         line.found === undefined

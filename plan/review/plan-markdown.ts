@@ -1,7 +1,7 @@
 /** A whole plan as Markdown, within a length limit such as that of a pull request comment. */
 import { counted, clipped } from "../text/value-text.ts";
 import { markdownCode, markdownText } from "./markdown.ts";
-import { diffLineText, paragraphs, verdictText } from "./review-text.ts";
+import { diffLineText, paragraphs } from "./review-text.ts";
 import { CHANGE_MARKS, type FoldedWarning, type PlanReview, type ReviewBlock } from "./review.ts";
 
 export interface PlanDisplay {
@@ -175,6 +175,10 @@ function reviewMarkdown({ title, review, outcomes }: PlanDisplay): readonly stri
     ...review.blocks.flatMap(blockMarkdown),
     warningsMarkdown(review.foldedWarnings),
   ]);
+}
+
+function verdictText({ summary, foldedWarnings }: PlanReview): string {
+  return foldedWarnings.length === 0 ? summary : `${summary} ${counted(foldedWarnings.length, "warning")} below.`;
 }
 
 /** Its paragraphs. */

@@ -3,10 +3,15 @@ import { compareNatural } from "../../model/natural-order.ts";
 import type { PlanHeader, PlannedInstance } from "../documents/plan-document.ts";
 import type { OperationDocument } from "../documents/operation-json.ts";
 import { objectSteps, pathWords } from "./path-words.ts";
-import { clipped, namesText } from "../text/value-text.ts";
+import { clipped, namesText, valueText } from "../text/value-text.ts";
 import { groupBy } from "../../model/grouped.ts";
 import { instanceLines } from "./header-review.ts";
-import { KIND_WORDS, documentKind, ownName } from "./services/document-label.ts";
+import { KIND_WORDS, documentKind, isBuiltInKind, ownName } from "./services/document-label.ts";
+import { parameterLines } from "./services/parameter-lines.ts";
+import type { PlainJson } from "../documents/plain-json.ts";
+import { hasSecretValue, isSecretName } from "../device/secrets/possible-secrets.ts";
+import { localName } from "../../model/path.ts";
+import { pathSegments, stepOf } from "../../model/paths/path-text.ts";
 
 const LONGEST_DETAIL = 50;
 const LONGEST_LINE = 120;
@@ -51,9 +56,23 @@ export function editTitle(operations: readonly OperationDocument[]): string | un
   const [line, otherLine] = outerLines(first);
   if (operations.length > 1 || otherLine !== undefined)
     return `change ${namesText([...new Set(operations.map(objectName))], MOST_OBJECTS)}`;
-  if (first.lines === undefined) return `${first.op === "delete" ? "delete" : "set"} ${pathWords(first.path)}`;
+  if (first.lines === undefined) return nodeTitle(first);
   const { context, after } = first.lines;
   return `${after.length === 0 ? "delete" : "set"} ${clipped([...context, line].join(" > "), LONGEST_LINE)}`;
+}
+
+function nodeTitle(operation: OperationDocument): string {
+  const { op, path } = operation;
+  const value = op === "create" || op === "replace" ? titleValue(path, operation.after) : undefined;
+  const words = [pathWords(path), ...(value === undefined ? [] : [clipped(value, LONGEST_DETAIL)])];
+  return `${op === "create" || op === "replace" ? "set" : op} ${words.join(" ")}`;
+}
+
+/** Titles travel further than reviews, so they omit even what only looks like a secret. An entry is named by its path. */
+function titleValue(path: string, value: PlainJson): string | undefined {
+  const names = pathSegments(path).map((segment) => localName(stepOf(segment).name));
+  if (typeof value === "object" || path.endsWith("]") || isSecretName(names)) return undefined;
+  return typeof value === "string" && hasSecretValue(value) ? undefined : valueText(value);
 }
 
 /** The changed lines of a CLI device, without the contents of their blocks. */
@@ -72,10 +91,14 @@ function verbOf({ renamedFrom, before, after }: PlannedInstance): string {
   return before === undefined ? "create" : after === undefined ? "remove" : "update";
 }
 
-function changedParameters(instances: readonly PlannedInstance[]): string {
+/** The parameters that change, or the spec of a new resource, if they are short. */
+function changedParameters([instance, other]: readonly PlannedInstance[]): string {
+  if (instance?.after === undefined || other !== undefined) return "";
+  const { before, after } = instance;
+  if (before === undefined && !isBuiltInKind(after.definition)) return "";
   const lines =
-    instances.length === 1 ? instances.flatMap((each) => instanceLines({ ...each, fields: [] })).slice(1) : [];
-  const detail = lines.map(({ text }) => text).join(", ");
-  const isComplete = lines.length > 0 && lines.every(({ kind }) => kind === "update");
+    before === undefined ? parameterLines({}, after.parameters) : instanceLines({ ...instance, fields: [] }).slice(1);
+  const detail = lines.map(({ kind, text }) => (kind === "delete" ? `without ${text}` : text)).join(", ");
+  const isComplete = lines.length > 0 && lines.every(({ kind, depth }) => kind !== "context" && depth === 1);
   return isComplete && detail.length <= LONGEST_DETAIL ? ` (${detail})` : "";
 }

@@ -6,7 +6,14 @@ import { counted } from "../text/value-text.ts";
 import { compareNames, deviceRanges } from "./device-ranges.ts";
 import { type DeviceChanges, type DeviceReview, reviewDevice } from "./device-review.ts";
 import { foldWarnings, warningText } from "./fold-warnings.ts";
-import { headerBlocks, headerWarnings, inconsistencyText, planTerms, unchangedText } from "./header-review.ts";
+import {
+  headerBlock,
+  headerWarnings,
+  inconsistencyText,
+  planTerms,
+  unchangedText,
+  usualTerms,
+} from "./header-review.ts";
 import type { PlanListOrders } from "./list-orders.ts";
 import { changeKind } from "./nested-diff.ts";
 import { nodeTextFor } from "./node-text.ts";
@@ -18,6 +25,9 @@ import { fileLines } from "../text/override-text.ts";
 import { planWrites } from "./brief/adopted-services.ts";
 import { countedNotes } from "./brief/counted-notes.ts";
 import { inheritedServices } from "./services/inherited.ts";
+import { briefLines } from "./brief/brief-diff.ts";
+import { withSoleService } from "./brief/sole-service.ts";
+import { shownCause } from "./shown-cause.ts";
 
 export function reviewPlan(
   header: PlanHeader,
@@ -40,8 +50,12 @@ export function reviewPlan(
   );
   const totals = totalsOf(header, devices);
   const blocks = [
-    ...headerBlocks(header, planWrites(header, sections), cut),
-    ...deviceBlocks(requested),
+    ...withSoleService(
+      header,
+      sections,
+      headerBlock(header, planWrites(header, sections), cut),
+      deviceBlocks(requested),
+    ),
     ...inheritedBlocks(devices),
     ...deviceBlocks(repairs),
     ...commandBlocks(sections),
@@ -53,8 +67,13 @@ export function reviewPlan(
     .filter(({ status }) => status === "inconsistent")
     .sort((a, b) => compareNames(a.service, b.service));
   const nodeTexts = new Map(sections.map(({ name, moduleSet }) => [name, nodeTextFor(orders[moduleSet])]));
+  const unchanged = header.unchanged ? [unchangedText(header.unchanged)] : [];
+  const summary = summaryOf(header, totals, sections);
+  // Without changes, the devices that were not read belong to the answer.
+  const aside = totals.devices === 0 ? [] : unchanged;
   return {
-    terms: planTerms(header),
+    terms: [...planTerms(header), ...aside],
+    usualTerms: [...usualTerms(header), ...aside],
     limits: limitsOf(devices),
     // Unchanged devices are named only beside changed ones.
     blocks: blocks.filter(
@@ -69,7 +88,7 @@ export function reviewPlan(
     impact: impactOf(sections),
     ...(header.compliance && { compliance: header.compliance }),
     totals,
-    summary: summaryOf(header, totals, sections) + (header.unchanged ? ` ${unchangedText(header.unchanged)}` : ""),
+    summary: totals.devices === 0 ? [summary, ...unchanged].join(" ") : summary,
   };
 }
 
@@ -86,13 +105,28 @@ function inheritedBlocks(devices: readonly DeviceReview[]): readonly ReviewBlock
 
 function commandBlocks(sections: readonly PlanSection[]): readonly ReviewBlock[] {
   const written = sections
-    .flatMap(({ name, cli }) => (cli ? { name, ...cli } : []))
+    .flatMap((section) =>
+      section.cli ? { name: section.name, ...section.cli, isPlain: sendsOnlyItsLine(section) } : [],
+    )
     .sort((a, b) => compareNames(a.name, b.name));
   return groupBy(written, ({ commands }) => commands.join("\n")).map((same) => {
     const devices = same.map(({ name }) => name);
     const lines = same[0].commands.map((text) => ({ kind: "context", depth: 0, text }) as const);
-    return { title: `Commands for ${deviceRanges(devices)}`, devices, lines, notes: [] };
+    return {
+      title: `Commands for ${deviceRanges(devices)}`,
+      devices,
+      lines,
+      notes: [],
+      ...(same.every(({ isPlain }) => isPlain) && { brief: { isHidden: true } }),
+    };
   });
+}
+
+/** The commands then say no more than the diff. */
+function sendsOnlyItsLine({ operations, cli }: PlanSection): boolean {
+  const lines = operations.length === 1 ? operations[0]?.lines : undefined;
+  const commands = (cli?.commands ?? []).filter((command) => !/^ *exit\b/u.test(command));
+  return lines !== undefined && commands.length <= lines.context.length + Math.max(1, lines.after.length);
 }
 
 function impactOf(sections: readonly PlanSection[]): PlanReview["impact"] {
@@ -117,11 +151,12 @@ export function deviceBlocks(devices: readonly DeviceChanges[]): readonly Review
 }
 
 function deviceBlock(group: Group<DeviceChanges>): ReviewBlock {
-  const [{ cause, lines, linkedLines = lines }] = group;
+  const [{ cause, lines, linkedLines = lines, briefLines: shortened }] = group;
   const devices = group.map(({ name }) => name);
   const shared = devices.length > 1 ? ` (${counted(devices.length, "device")}, same changes)` : "";
   const notes = sharedNotes(group, "note");
-  const counts = countedNotes(notes);
+  const relevant = lines.length === 0 ? notes : notes.filter(({ isBookkeeping }) => isBookkeeping !== true);
+  const counts = countedNotes(relevant);
   const noteText = ({ names, text }: SharedNote): string =>
     names.length === devices.length ? text : `${deviceRanges(names)}: ${text}`;
   return {
@@ -130,18 +165,20 @@ function deviceBlock(group: Group<DeviceChanges>): ReviewBlock {
     cause,
     lines: group.length === 1 ? linkedLines : lines,
     notes: notes.map(noteText),
-    ...(counts.length < notes.length && { brief: { notes: counts.map(noteText) } }),
+    brief: {
+      lines: shortened?.(group.length === 1) ?? briefLines(lines),
+      notes: counts.map(noteText),
+      isCounted: counts.length < relevant.length,
+      ...(cause === shownCause({ kind: "edit" }) && { cause: undefined }),
+    },
   };
 }
 
-function limitsOf(devices: readonly DeviceChanges[]): readonly string[] {
-  const all = devices.map(({ name, notes }) => ({
-    name,
-    limits: notes.flatMap(({ limit }) => limit ?? []).join("; "),
-  }));
-  return groupBy(all, ({ limits }) => limits)
-    .filter(([{ limits }]) => limits !== "")
-    .map((same) => `Limits of ${deviceRanges(same.map(({ name }) => name))}: ${same[0].limits}.`);
+function limitsOf(devices: readonly DeviceChanges[]): PlanReview["limits"] {
+  const all = devices.map(({ name, notes }) => ({ name, labels: notes.flatMap(({ limit }) => limit ?? []) }));
+  return groupBy(all, ({ labels }) => labels.join())
+    .filter(([{ labels }]) => labels.length > 0)
+    .map((same) => ({ devices: deviceRanges(same.map(({ name }) => name)), labels: same[0].labels }));
 }
 
 function totalsOf({ changes = [] }: PlanHeader, devices: readonly DeviceReview[]): ReviewTotals {
@@ -153,12 +190,20 @@ function totalsOf({ changes = [] }: PlanHeader, devices: readonly DeviceReview[]
 
 function summaryOf(header: PlanHeader, totals: ReviewTotals, sections: readonly PlanSection[]): string {
   const { scope, direction } = header;
-  const kinds = (["create", "update", "delete", "move"] as const).filter((kind) => kind !== "move" || totals.move > 0);
-  if (kinds.every((kind) => totals[kind] === 0)) return noChangesText(header, sections);
-  const counts = kinds.map((kind) => `${String(totals[kind])} to ${kind}`).join(", ");
-  if (scope.kind === "host") return `Plan: ${counts} for host ${scope.host}.`;
+  if (changeCount(totals) === 0) return noChangesText(header, sections);
+  if (scope.kind === "host") return `${totalsText(totals, `for host ${scope.host}`)}.`;
   const where = direction === "accept" ? "in the desired configuration of" : "on";
-  return `Plan: ${counts} ${where} ${counted(totals.devices, "device")}.`;
+  return `${totalsText(totals, `${where} ${counted(totals.devices, "device")}`)}.`;
+}
+
+function changeCount({ create, update, delete: deleted, move }: ReviewTotals): number {
+  return create + update + deleted + move;
+}
+
+/** `3 changes on 2 devices (1 deletion)`. */
+export function totalsText(totals: ReviewTotals, where: string): string {
+  const deletions = totals.delete === 0 ? "" : ` (${counted(totals.delete, "deletion")})`;
+  return `${counted(changeCount(totals), "change")} ${where}${deletions}`;
 }
 
 function noChangesText({ revisionBody, scope }: PlanHeader, sections: readonly PlanSection[]): string {

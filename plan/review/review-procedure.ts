@@ -1,4 +1,4 @@
-/** The review of a procedure: each step, then the way back. The rounds of `each` share the blocks of a step. */
+/** The review of a procedure: each step, then the ways back. The rounds of `each` share the blocks of a step. */
 import { durationText } from "../../model/duration.ts";
 import { groupBy } from "../../model/grouped.ts";
 import type { PlanHeader, PlanSection } from "../documents/plan-document.ts";
@@ -6,22 +6,17 @@ import type { ChangeStep, ProcedureTerms, Round, Step } from "../documents/proce
 import { drainedReadOf } from "../procedure/drained-checks.ts";
 import { stepText } from "../procedure/steps.ts";
 import { deletedText } from "../text/check-text.ts";
-import { counted } from "../text/value-text.ts";
+import { counted, namesText } from "../text/value-text.ts";
 import { deviceRanges } from "./device-ranges.ts";
-import { approvalTerms } from "./header-review.ts";
+import { approvalTerms, usualTerms } from "./header-review.ts";
 import type { PlanListOrders } from "./list-orders.ts";
 import { checkNotes } from "./procedure-check-notes.ts";
-import { reviewPlan } from "./review-plan.ts";
+import { reviewPlan, totalsText } from "./review-plan.ts";
 import type { FoldedWarning, PlanReview, ReviewBlock, ReviewTotals } from "./review.ts";
 import type { Abridged } from "./services/definition-lines.ts";
-
-export interface StepDocuments {
-  readonly header: PlanHeader;
-  readonly sections: readonly PlanSection[];
-}
-
-/** By the digest of the header. */
-export type Previews = ReadonlyMap<string, StepDocuments>;
+import { remainingBreaks, withoutBreaks } from "./procedure/remaining-breaks.ts";
+import { type Previews, type StepDocuments, distinct, joinedHeader, undoingSteps } from "./procedure/step-documents.ts";
+import { type StepRole, isPlainWayBack, temporaryNotes, withEffectsOf } from "./procedure/temporary-steps.ts";
 
 interface Sources {
   readonly previews: Previews;
@@ -34,11 +29,15 @@ interface Part {
   /** Such as `step 3 (mtu)`. */
   readonly name: string;
   readonly isBack: boolean;
+  /** It is a way back that only inverts its step. It has no warnings, and only a full review shows it. */
+  readonly isPlain?: boolean;
   readonly notes: readonly string[];
   readonly warnings: readonly string[];
   /** Absent unless it is a change that was previewed. */
   readonly review?: PlanReview | undefined;
 }
+
+const MAX_NAMED_STEPS = 3;
 
 export function reviewProcedure(header: PlanHeader, terms: ProcedureTerms, sources: Sources): PlanReview {
   const groups = groupBy(terms.rounds, ({ steps }) => JSON.stringify(steps.map(({ label }) => label)));
@@ -47,14 +46,20 @@ export function reviewProcedure(header: PlanHeader, terms: ProcedureTerms, sourc
   const forward = parts.flatMap(({ isBack, review }) => (isBack ? [] : (review ?? [])));
   const devices = new Set(forward.flatMap(({ blocks }) => blocks.flatMap(changedDevices)));
   const totals = totalsOf(forward, devices.size);
-  const foldedWarnings = sharedWarnings(parts);
+  const remaining = remainingBreaks(terms.rounds, sources.previews, sources.orders);
+  const foldedWarnings = [
+    ...remaining.foldedWarnings,
+    ...sharedWarnings(parts.filter(({ isPlain }) => isPlain !== true)),
+  ];
   const findings = forward.flatMap(({ compliance }) => compliance?.findings ?? []);
+  const windowTerm = `If a maintenance window closes, reverts may still run for ${durationText(terms.revertSeconds)}.`;
   return {
-    terms: [...procedureTerms(terms), ...approvalTerms(header)],
-    limits: strongestLimits(distinct(forward.flatMap(({ limits }) => limits))),
+    terms: [...procedureTerms(terms), windowTerm, ...approvalTerms(header)],
+    usualTerms: [windowTerm, ...usualTerms(header)],
+    limits: forward.flatMap(({ limits }) => limits),
     blocks: partBlocks(parts),
     warnings: foldedWarnings.flatMap(({ text, details }) => [text, ...details]),
-    breaks: distinct(forward.flatMap(({ breaks }) => breaks)),
+    breaks: remaining.breaks,
     foldedWarnings,
     impact: impactOf(reviews),
     ...(findings.length > 0 && { compliance: { findings } }),
@@ -63,14 +68,13 @@ export function reviewProcedure(header: PlanHeader, terms: ProcedureTerms, sourc
   };
 }
 
-function procedureTerms({ rounds, onFailure, revertSeconds }: ProcedureTerms): readonly string[] {
+function procedureTerms({ rounds, onFailure }: ProcedureTerms): readonly string[] {
   const devices = rounds.flatMap(({ device }) => device ?? []);
   const failure = onFailure === "revert" ? "takes its way back" : "stops, and the earlier steps stay in effect";
   return [
     ...(devices.length === 0 ? [] : [`One device at a time, in this order: ${devices.join(", ")}.`]),
     "Not atomic: each change is confirmed on its own.",
     `If a step fails, the procedure ${failure}.`,
-    `If a maintenance window closes, reverts may still run for ${durationText(revertSeconds)}.`,
   ];
 }
 
@@ -79,33 +83,38 @@ function roundParts(rounds: readonly Round[], namesDevices: boolean, sources: So
   const forward: Part[] = [];
   const back: Part[] = [];
   const isChecked = rounds.some(({ steps }) => steps.some(({ kind }) => kind === "check"));
-  for (const [index, step] of (rounds[0]?.steps ?? []).entries()) {
-    const name = stepText(index, step, where || undefined);
-    const alike = rounds.flatMap(({ steps }) => steps[index] ?? []);
+  const steps = rounds[0]?.steps ?? [];
+  const names = steps.map((step, index) => stepText(index, step, where || undefined));
+  const undoing = sharedUndoing(rounds, sources.previews);
+  for (const [index, name] of names.entries()) {
+    const alike = rounds.flatMap((round) => round.steps[index] ?? []);
     const changes = alike.filter((each) => each.kind === "change");
     if (changes.length === 0)
-      forward.push({
-        name,
-        isBack: false,
-        notes: stepNotes(alike, drainedReadOf(rounds[0]?.steps ?? [], index)),
-        warnings: [],
-      });
+      forward.push({ name, isBack: false, notes: stepNotes(alike, drainedReadOf(steps, index)), warnings: [] });
     else {
-      forward.push(forwardPart(name, changes, sources, isChecked));
+      const role = { name, until: names[undoing.get(index) ?? -1], isUndo: [...undoing.values()].includes(index) };
+      forward.push(forwardPart(role, changes, sources, isChecked));
       back.unshift(backPart(name, changes, sources));
     }
   }
   return [...forward, ...back];
 }
 
-function forwardPart(name: string, changes: readonly ChangeStep[], sources: Sources, isChecked: boolean): Part {
+/** A step counts as temporary only if it is so in every round. */
+function sharedUndoing(rounds: readonly Round[], previews: Previews): ReadonlyMap<number, number> {
+  const [first = [], ...others] = rounds.map(({ steps }) => undoingSteps(steps, previews));
+  return new Map([...first].filter(([index, undo]) => others.every((other) => other.get(index) === undo)));
+}
+
+function forwardPart(role: StepRole, changes: readonly ChangeStep[], sources: Sources, isChecked: boolean): Part {
   const previews = changes.flatMap(({ plan }) => sources.previews.get(plan) ?? []);
   const idle = previews.filter(({ sections }) => sections.every(({ operations }) => operations.length === 0));
   const names = distinct(idle.flatMap(({ sections }) => sections.map((section) => section.name)));
   const warnings = idle.length === 0 ? [] : [`it changes nothing on ${deviceRanges(names) || "a device"}`];
   const deleted = previews.flatMap(({ sections }) => sections.flatMap((section) => section.deletedPrefixes ?? []));
-  const notes = isChecked ? deletedText(distinct(deleted)) : [];
-  return { name, isBack: false, notes, warnings, review: reviewTogether(previews, sources) };
+  const notes = [...temporaryNotes(role, previews), ...(isChecked ? deletedText(distinct(deleted)) : [])];
+  const shown = previews.map((each) => withEffectsOf(role, withoutBreaks(each)));
+  return { name: role.name, isBack: false, notes, warnings, review: reviewTogether(shown, sources) };
 }
 
 function backPart(name: string, changes: readonly ChangeStep[], sources: Sources): Part {
@@ -116,9 +125,12 @@ function backPart(name: string, changes: readonly ChangeStep[], sources: Sources
   return {
     name: `the way back of ${name}`,
     isBack: true,
+    isPlain: changes.every(({ plan, back = "" }) =>
+      isPlainWayBack(sources.previews.get(plan), sources.previews.get(back)),
+    ),
     notes: [],
     warnings,
-    review: reviewTogether(previews, sources),
+    review: reviewTogether(previews.map(withoutBreaks), sources),
   };
 }
 
@@ -149,30 +161,32 @@ function withoutRollbacks(section: PlanSection): PlanSection {
   return { ...section, operations };
 }
 
-/** Its lists have the entries of both. */
-function joinedHeader(header: PlanHeader, other: PlanHeader): PlanHeader {
-  const joined: Record<string, unknown> = { ...other, ...header };
-  for (const [name, entries] of Object.entries(other)) {
-    const known = joined[name];
-    if (Array.isArray(known) && Array.isArray(entries)) joined[name] = distinct<unknown>([known, entries].flat());
-  }
-  const findings = [header, other].flatMap(({ compliance }) => compliance?.findings ?? []);
-  return { ...(joined as PlanHeader), ...(findings.length > 0 && { compliance: { findings } }) };
-}
-
 /** A way back often has the changes of a step that is shown already. */
 function partBlocks(parts: readonly Part[]): readonly ReviewBlock[] {
   const shown = new Map<string, string>();
-  return parts.flatMap(({ name, isBack, notes, review }): readonly ReviewBlock[] => {
+  const blocksOf = ({ name, isBack, notes, review }: Part): readonly ReviewBlock[] => {
     const title = name.charAt(0).toUpperCase() + name.slice(1);
     const blocks = review?.blocks ?? [];
     if (blocks.length === 0) return [{ title, devices: [], lines: [], notes: review ? [review.summary] : notes }];
-    const content = JSON.stringify(blocks.map(({ devices, lines, notes: own }) => [devices, lines, own]));
+    const content = JSON.stringify(blocks.map(({ devices, lines }) => [devices, lines]));
     const same = isBack ? shown.get(content) : undefined;
-    if (same !== undefined) return [{ title, devices: [], lines: [], notes: [`The changes of ${same}.`] }];
+    if (same !== undefined) return [{ title, devices: [], lines: [], notes: [`The same changes as ${same}.`] }];
     shown.set(content, name);
-    return blocks.map((block) => ({ ...block, title: `${title}: ${block.title}`, cause: block.cause || undefined }));
-  });
+    const first = blocks.find(({ devices }) => devices.length > 0);
+    return blocks.map((block) => ({
+      ...withNotes(block, block === first ? notes : []),
+      title: `${title}: ${block.title}`,
+      cause: block.cause || undefined,
+    }));
+  };
+  return parts.flatMap((part) =>
+    part.isPlain === true ? blocksOf(part).map((block) => ({ ...block, brief: { isHidden: true } })) : blocksOf(part),
+  );
+}
+
+function withNotes(block: ReviewBlock, notes: readonly string[]): ReviewBlock {
+  const brief = block.brief && { ...block.brief, notes: [...notes, ...(block.brief.notes ?? block.notes)] };
+  return { ...block, notes: [...notes, ...block.notes], brief };
 }
 
 /** A warning that several steps have is stated once. */
@@ -181,28 +195,17 @@ function sharedWarnings(parts: readonly Part[]): readonly FoldedWarning[] {
     const own = part.warnings.map((text): FoldedWarning => ({ text, details: [] }));
     return [...own, ...(part.review?.foldedWarnings ?? [])].map((warning) => ({ part, warning }));
   });
-  return groupBy(all, ({ warning }) => JSON.stringify(warning)).map(([{ part, warning }, ...same]) => {
-    if (warning.isDeviceLimit) return warning;
-    const others = othersText(same.map((each) => each.part));
-    return { ...warning, text: `${part.name}${others}: ${warning.text}` };
+  return groupBy(all, ({ warning }) => JSON.stringify(warning)).map((same) => {
+    const [{ part, warning }] = same;
+    if (warning.isDeviceLimit === true || warning.text.includes(part.name)) return warning;
+    return {
+      ...warning,
+      text: `${namesText(
+        same.map((each) => each.part.name),
+        MAX_NAMED_STEPS,
+      )}: ${warning.text}`,
+    };
   });
-}
-
-/** Such as `, 1 other step and 2 ways back`. A way back is counted apart, because it runs only after a failure. */
-function othersText(parts: readonly Part[]): string {
-  const backs = parts.filter(({ isBack }) => isBack).length;
-  const steps = counted(parts.length - backs, "other step");
-  const ways = `${counted(backs, "way")} back`;
-  if (parts.length === 0) return "";
-  if (backs === 0) return ` and ${steps}`;
-  return backs === parts.length ? ` and ${ways}` : `, ${steps} and ${ways}`;
-}
-
-/** A step that can lock Tenure out has one limit more than the others. Their shorter line would repeat the rest. */
-function strongestLimits(lines: readonly string[]): readonly string[] {
-  const partsOf = (line: string): readonly string[] => line.split(/[:;] |\.$/u);
-  const covers = (line: string, other: string): boolean => partsOf(other).every((part) => partsOf(line).includes(part));
-  return lines.filter((line) => !lines.some((other) => other !== line && covers(other, line)));
 }
 
 function changedDevices({ devices, lines }: ReviewBlock): readonly string[] {
@@ -223,12 +226,6 @@ function impactOf(reviews: readonly PlanReview[]): PlanReview["impact"] {
 
 function summaryOf({ rounds }: ProcedureTerms, totals: ReviewTotals): string {
   const steps = rounds.reduce((sum, round) => sum + round.steps.length, 0);
-  const kinds = (["create", "update", "delete", "move"] as const).filter((kind) => kind !== "move" || totals.move > 0);
-  const counts = kinds.map((kind) => `${String(totals[kind])} to ${kind}`).join(", ");
-  const where = rounds.length > 1 ? ` in ${counted(rounds.length, "round")},` : "";
-  return `Procedure: ${counted(steps, "step")}${where} with ${counts} on ${counted(totals.devices, "device")}.`;
-}
-
-function distinct<T>(values: readonly T[]): readonly T[] {
-  return groupBy(values, (value) => JSON.stringify(value)).map(([first]) => first);
+  const where = rounds.length > 1 ? ` in ${counted(rounds.length, "round")}` : "";
+  return `${counted(steps, "step")}${where}, with ${totalsText(totals, `on ${counted(totals.devices, "device")}`)}.`;
 }

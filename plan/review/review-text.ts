@@ -8,7 +8,6 @@ import {
   type ReviewBlock,
 } from "./review.ts";
 import type { Abridged } from "./services/definition-lines.ts";
-import { counted } from "../text/value-text.ts";
 
 export type LineStyle = ChangeKind | "heading" | "warning";
 export type TextLine = string | { readonly text: string; readonly style: LineStyle };
@@ -17,28 +16,17 @@ const REMARK_COLUMN = 52;
 
 const SHOWN_DETAILS = 3;
 
-/** A longer review has scrolled its totals away, and repeats them at its end. */
-const SCREEN_LINES = 40;
-
 /** With `cut`, only the first details of a folded warning are shown. A preview or a diff has only some of the parts. */
 export function reviewText(
   { terms = [], blocks = [], foldedWarnings = [], summary }: Partial<PlanReview>,
   cut?: Abridged,
 ): readonly TextLine[] {
-  const kinds = new Set(blocks.flatMap(({ lines }) => lines.map(({ kind }) => kind)));
-  const legend = `  + create   ~ update   - delete${kinds.has("move") ? "   > move" : ""}`;
-  const heading = (text: string): TextLine => ({ text, style: "heading" });
-  const lines = paragraphs([
-    [...(summary === undefined ? [] : [heading(verdictText({ summary, foldedWarnings }))]), ...terms],
-    kinds.size > 0 ? [legend] : [],
+  return paragraphs<TextLine>([
+    terms,
     ...blocks.map(blockText),
     foldedWarnings.flatMap((warning) => warningLines(warning, cut)),
+    summary === undefined ? [] : [{ text: summary, style: "heading" }],
   ]);
-  return summary !== undefined && lines.length > SCREEN_LINES ? [...lines, "", heading(summary)] : lines;
-}
-
-export function verdictText({ summary, foldedWarnings }: Pick<PlanReview, "summary" | "foldedWarnings">): string {
-  return foldedWarnings.length === 0 ? summary : `${summary} ${counted(foldedWarnings.length, "warning")} below.`;
 }
 
 function warningLines({ text, details }: FoldedWarning, cut: Abridged | undefined): readonly TextLine[] {

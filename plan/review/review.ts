@@ -1,5 +1,6 @@
 /** A plan arranged for review. The terminal, Markdown and the console all render this. Its strings are not escaped. */
 import type { ComplianceFindings } from "../documents/compliance-findings.ts";
+import type { SharedLimits } from "../text/device-limits.ts";
 
 export type ChangeKind = "create" | "update" | "delete" | "move";
 
@@ -21,8 +22,14 @@ export interface ReviewBlock {
   readonly cause?: string | undefined;
   readonly lines: readonly DiffLine[];
   readonly notes: readonly string[];
-  /** What a brief review shows instead: counts in place of long lists. */
-  readonly brief?: Partial<Pick<ReviewBlock, "lines" | "notes">> | undefined;
+  readonly brief?: BriefBlock | undefined;
+}
+
+/** What a brief review shows instead. */
+export interface BriefBlock extends Partial<Pick<ReviewBlock, "cause" | "lines" | "notes">> {
+  /** It has counts in place of long lists. */
+  readonly isCounted?: boolean;
+  readonly isHidden?: boolean;
 }
 
 export type ReviewTotals = Readonly<Record<ChangeKind | "devices", number>>;
@@ -38,8 +45,10 @@ export interface FoldedWarning {
 export interface PlanReview {
   /** Policy, scope and other terms that the approval covers. */
   readonly terms: readonly string[];
-  /** The warnings that are true of every plan for these devices, in a few words. */
-  readonly limits: readonly string[];
+  /** Those of `terms` that most plans have. */
+  readonly usualTerms: readonly string[];
+  /** The protections that these devices lack in every plan. */
+  readonly limits: readonly SharedLimits[];
   readonly blocks: readonly ReviewBlock[];
   readonly warnings: readonly string[];
   /** The services that become inconsistent. */

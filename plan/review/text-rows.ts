@@ -11,7 +11,7 @@ export function matchingLines(lines: readonly string[], text: string): readonly 
   return matchingRows(rows, text).map((row) => row.text);
 }
 
-/** Each hunk starts with a heading that gives its line in the newer text, and the block that it is in. */
+/** Each hunk starts with a heading that gives its line in the newer text, and the block of its first change. */
 export function patchRows(patch: string): readonly ReviewRow[] {
   return linesOf(patch).map((line) => {
     const [, start, block = ""] = HUNK_HEADER.exec(line) ?? [];

@@ -1,4 +1,4 @@
-/** The hunks of a unified diff. A header names the blocks in which its hunk starts. */
+/** The hunks of a unified diff. A header names the blocks of the first changed line of its hunk. */
 import { type MarkedLine, markedLines } from "./line-diff.ts";
 
 export interface UnifiedDiff {
@@ -11,8 +11,8 @@ interface Hunk {
   /** The numbers of its first line in both texts. */
   readonly oldStart: number;
   readonly newStart: number;
-  /** The lines that its first one is indented below, outermost first. */
-  readonly blocks: readonly string[];
+  /** The lines that its first changed one is indented below, outermost first. */
+  blocks?: readonly string[];
   readonly lines: MarkedLine[];
 }
 
@@ -34,9 +34,10 @@ function hunksOf(marked: readonly MarkedLine[]): readonly Hunk[] {
   for (const [at, each] of marked.entries()) {
     const { mark, line } = each;
     blocks = blocks.filter((block) => indentOf(block) < indentOf(line));
-    open = isShown(at) ? (open ?? { oldStart, newStart, blocks, lines: [] }) : undefined;
+    open = isShown(at) ? (open ?? { oldStart, newStart, lines: [] }) : undefined;
     if (open?.lines.length === 0) hunks.push(open);
     open?.lines.push(each);
+    if (open !== undefined && mark !== " ") open.blocks ??= blocks;
     blocks = [...blocks, line];
     if (mark !== "+") oldStart += 1;
     if (mark !== "-") newStart += 1;
@@ -44,7 +45,7 @@ function hunksOf(marked: readonly MarkedLine[]): readonly Hunk[] {
   return hunks;
 }
 
-function hunkText({ oldStart, newStart, blocks, lines }: Hunk): string {
+function hunkText({ oldStart, newStart, blocks = [], lines }: Hunk): string {
   const old = range(oldStart, lines.length - count(lines, "+"));
   const next = range(newStart, lines.length - count(lines, "-"));
   const header = `@@ -${old} +${next} @@ ${blocks.map((block) => block.trim()).join(" > ")}`;

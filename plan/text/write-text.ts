@@ -2,7 +2,15 @@
 import type { PlanSection } from "../documents/plan-document.ts";
 import type { SectionWrite } from "../documents/section-write.ts";
 import { namesText } from "./value-text.ts";
-import { LINE_BY_LINE, NOT_SAVED, NO_ROLLBACK, isLineByLine } from "./device-limits.ts";
+import {
+  DELETE_FIRST,
+  type DeviceLimit,
+  IN_PARTS,
+  LINE_BY_LINE,
+  NOT_SAVED,
+  NO_ROLLBACK,
+  isLineByLine,
+} from "./device-limits.ts";
 
 export interface SectionRisk extends Pick<PlanSection, "name" | "impact"> {
   readonly write?: SectionWrite | undefined;
@@ -10,28 +18,28 @@ export interface SectionRisk extends Pick<PlanSection, "name" | "impact"> {
   readonly sessionRisk?: string | undefined;
 }
 
-const WRITE_WARNINGS = {
-  direct: NO_ROLLBACK.text,
-  ordered: "the change may be sent as several requests and is then not atomic",
-  "line-by-line": LINE_BY_LINE.text,
-  "delete-first": "deleted and replaced nodes are removed before the rest is sent, which can interrupt traffic",
-  "not-saved": NOT_SAVED.text,
+const WRITE_LIMITS = {
+  direct: NO_ROLLBACK,
+  ordered: IN_PARTS,
+  "line-by-line": LINE_BY_LINE,
+  "delete-first": DELETE_FIRST,
+  "not-saved": NOT_SAVED,
 } as const;
 
-export function warningsOf(write: SectionWrite): readonly string[] {
+export function writeLimits(write: SectionWrite): readonly DeviceLimit[] {
   const { commitClass, saving } = write;
   const sequence = isLineByLine(write) ? "line-by-line" : write.sequence;
   return [
-    ...(commitClass === "direct" ? [WRITE_WARNINGS.direct] : []),
-    ...(sequence === undefined ? [] : [WRITE_WARNINGS[sequence]]),
-    ...(saving === "saved" ? [] : [WRITE_WARNINGS[saving]]),
+    ...(commitClass === "direct" ? [WRITE_LIMITS.direct] : []),
+    ...(sequence === undefined ? [] : [WRITE_LIMITS[sequence]]),
+    ...(saving === "saved" ? [] : [WRITE_LIMITS[saving]]),
   ];
 }
 
 export function writeWarnings(sections: readonly SectionRisk[]): readonly string[] {
-  return Object.values(WRITE_WARNINGS).flatMap((text) => {
-    const names = namesOf(sections, ({ write }) => write !== undefined && warningsOf(write).includes(text));
-    return names === undefined ? [] : [`${names}: ${text}`];
+  return Object.values(WRITE_LIMITS).flatMap((limit) => {
+    const names = namesOf(sections, ({ write }) => write !== undefined && writeLimits(write).includes(limit));
+    return names === undefined ? [] : [`${names}: ${limit.text}`];
   });
 }
 

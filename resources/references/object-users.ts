@@ -10,6 +10,7 @@ import { labelOf } from "../effects/wording.ts";
 import { fieldsUsing } from "./kind-uses.ts";
 import { type Mention, findMentions } from "./mentions.ts";
 import { NAMED_KINDS, type NamedKind, type NamedObject, namedObjects, useKey } from "./named-objects.ts";
+import { hasOtherSpelling } from "./other-spellings.ts";
 
 export interface User {
   readonly kind: KindName;
@@ -37,6 +38,8 @@ interface UnreadUser {
   readonly path?: InstancePath | undefined;
   /** Where bridges list their members: its nodes, one of which would lie in a VLAN that it uses. */
   readonly memberships?: readonly InstancePath[] | undefined;
+  /** Of an object that no kind reads, as in a Native resource: its nodes, which the search for a name covers. */
+  readonly nodes?: readonly InstancePath[] | undefined;
 }
 
 /** Other nodes may spell these differently, so a search for their names does not find every use. */
@@ -101,7 +104,7 @@ export function findUsers(
     return {
       uses: [...located, ...[...attachments, ...pathsWith("use")].map((from) => ({ from }))],
       namesakes: pathsWith("name", "number"),
-      unread: known.unread.filter((each) => mayUse(each, object)),
+      unread: known.unread.filter((each) => mayUse(each, object) && maySpell(tree, each, object)),
     };
   };
   return new Map(sought.map((object) => [object, usersOf(object)]));
@@ -128,6 +131,12 @@ function mayUse({ memberships }: UnreadUser, { definition: [path] }: NamedObject
   return memberships === undefined || path === undefined || memberships.some((each) => isAncestorPath(path, each));
 }
 
+/** The search finds the exact name. A VLAN may also be meant by a word such as `all`. */
+function maySpell(tree: DataTree, { nodes = [] }: UnreadUser, { kind, name }: NamedObject): boolean {
+  if (kind === "VLAN" || nodes.length === 0) return true;
+  return nodes.some((path) => hasOtherSpelling(findNode(tree, path), name));
+}
+
 function hasUnreadVlans({ spec, vlanPaths = [] }: DeviceObject): boolean {
   return spec === undefined || vlanPaths.length > 0;
 }
@@ -142,7 +151,8 @@ function unreadUsers(resources: DeviceResources, target: NamedKind): UnreadUser[
       const [label, path] = [labelOf(kind, object), object.paths[0]];
       const isListed = kind === "Interface" && target === "VLAN" && resources.family.bridges !== undefined;
       const place = { path, ...(isListed && { memberships: object.paths }) };
-      if (object.spec === undefined) return { text: `${label} was not read (${object.reason ?? ""})`, ...place };
+      if (object.spec === undefined)
+        return { text: `${label} was not read (${object.reason ?? ""})`, ...place, nodes: object.paths };
       const hasNoMode = field === "switchport" && hasUnreadVlans(object);
       const reason = object.unreadFields?.[field] ?? (hasNoMode ? "its mode is not access or trunk" : undefined);
       return reason === undefined ? [] : { text: `${field} of ${label} was not read (${reason})`, ...place };

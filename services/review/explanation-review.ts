@@ -1,6 +1,6 @@
 /** A device's changes of desired state before any plan exists, in the form of a plan's review. */
 import { sortNaturally } from "../../model/natural-order.ts";
-import { causeText } from "../../plan/attribute.ts";
+import { shownCause } from "../../plan/review/shown-cause.ts";
 import { valueToJson } from "../../plan/documents/node-json.ts";
 import type { DeviceChanges } from "../../plan/review/device-review.ts";
 import { bothSides } from "../../plan/review/item-change.ts";
@@ -12,6 +12,8 @@ import { placementText } from "../ownership/draft/list-order.ts";
 import type { Explanation } from "../ownership/explanation.ts";
 import { setterText } from "../ownership/setter-text.ts";
 import { causeOf, serviceLines } from "./service-lines.ts";
+import { grouped } from "../../model/grouped.ts";
+import { removalNotes } from "../../plan/review/removal-notes.ts";
 
 export function reviewExplanations(
   name: string,
@@ -20,7 +22,7 @@ export function reviewExplanations(
 ): DeviceChanges {
   const why = (each: Explanation): string => {
     const cause = causeOf(each, effects);
-    return cause === undefined ? "" : causeText(cause);
+    return cause === undefined ? "" : shownCause(cause);
   };
   const causes = new Set(explanations.filter(changeOf).map(why));
   const cause = causes.size === 1 ? [...causes][0] : undefined;
@@ -30,7 +32,12 @@ export function reviewExplanations(
     return { ...change, remark: [change.remark ?? [], why(each)].flat().join("; ") };
   });
   const notes = sortNaturally(explanations, ({ path }) => path).flatMap((each) => noteOf(each, why(each)) ?? []);
-  return { name, cause, lines: nestedDiff(changes), notes };
+  const removed = explanations.filter((each) => each.kind === "removed" || each.kind === "swept");
+  const removals = sortNaturally(
+    grouped(removed, ({ service }) => service),
+    ([service]) => service,
+  ).flatMap(([service, own]) => removalNotes(service, serviceLines(own)));
+  return { name, cause, lines: nestedDiff(changes), notes: [...removals, ...notes] };
 }
 
 /** Undefined if the node stays as it is. */

@@ -1,3 +1,4 @@
+import { expect } from "vitest";
 import { linesText } from "../../client/cli/output/terminal-text.ts";
 import type { PlanHeader, PlanSection } from "../../plan/documents/plan-document.ts";
 import { reviewPlan } from "../../plan/review/review-plan.ts";
@@ -6,4 +7,16 @@ import { reviewText } from "../../plan/review/review-text.ts";
 /** The part of `tenure plan show` that the digest covers. */
 export function planText(header: PlanHeader, sections: readonly PlanSection[]): string {
   return linesText(reviewText(reviewPlan(header, sections)));
+}
+
+/** A printed plan from its title to its summary. */
+export function reviewPart(text: string): string {
+  return /^[^]*?^\d+ changes? on .*/mu.exec(text)?.[0] ?? text;
+}
+
+/** Three more lines may follow the summary. */
+export function expectQuiet(text: string, change: string): void {
+  expect(text).toContain(change);
+  expect(text).not.toMatch(/warning/iu);
+  expect(reviewPart(text).split("\n").length, text).toBeLessThanOrEqual(7);
 }

@@ -1,5 +1,5 @@
 /** Sends the commit of a change and journals what the device's answers prove. */
-import { isLineByLine } from "../../../plan/text/device-limits.ts";
+import { UNGUARDED_WRITE, lacksLocks } from "../../../plan/text/device-limits.ts";
 import type { DeviceFacts } from "../../../contract/transaction-record.ts";
 import { isProvable } from "../../../plan/apply/judge-outcome.ts";
 import { differencesFromBefore } from "../../../plan/apply/side-effects.ts";
@@ -28,10 +28,8 @@ export async function sendCommit(session: WriteSession, change: Change): Promise
   try {
     const reply = await writer.commit({ ...change, onProgress, onAnswer: (part) => parts.push(part) }, timer);
     attempt.noteWarnings(reply);
-    // The plan of such a device states that it has no lock.
-    const isStated = isLineByLine({ protocol: attempt.device.provider, sequence: writer.sequence });
-    if (lockTargets(session).length === 0 && reply.conditional !== true && !isStated)
-      attempt.warn("unguarded: written without a lock or entity-tag; the device was read right before the write");
+    const isUnguarded = lockTargets(session).length === 0 && reply.conditional !== true;
+    if (isUnguarded && !lacksLocks(attempt.device.provider)) attempt.warn(UNGUARDED_WRITE);
   } catch (error) {
     if (!isProviderError(error)) throw error;
     await afterFailedCommit(session, error, parts);

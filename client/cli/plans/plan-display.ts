@@ -1,4 +1,4 @@
-/** A whole plan for its reader: outcome, totals, changes, warnings and the next command. */
+/** A whole plan for its reader: outcome, changes, warnings, totals and the next command. */
 import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { withWarnings } from "../../../plan/review/fold-warnings.ts";
@@ -12,16 +12,21 @@ import { needsApproval } from "../../../plan/documents/plan-document.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { packageVersion } from "../../../runtime/package-version.ts";
 import type { PlanDocuments, SavedPlan } from "./plan-file.ts";
-import { approveLines, canApprove, createdText, nextLines, stateLines, verdictLines } from "./plan-text.ts";
+import { approveLines, createdText, nextLines, stateLines, verdictLines } from "./plan-text.ts";
 import { runLines } from "./run-lines.ts";
 import { shownTitle } from "../../../contract/attribution.ts";
-import { briefReview } from "../../../plan/review/brief/brief-review.ts";
+import { briefReview, quietReview } from "../../../plan/review/brief/brief-review.ts";
 import { splitCautions } from "../../../plan/text/device-limits.ts";
+import { asRevertOf } from "../../../plan/review/shown-cause.ts";
 
 export type DisplayForm = "text" | "markdown";
 
 interface Display extends PlanDisplay {
   readonly cut: Abridged | undefined;
+  /** What a terminal shows in place of `review`. */
+  readonly body: PlanDisplay["review"];
+  /** In a terminal, they follow the summary. `review` has them among its terms. */
+  readonly state: readonly string[];
 }
 
 interface Extent {
@@ -52,38 +57,51 @@ export function reviewDocuments(documents: PlanDocuments, cut?: Abridged): PlanD
   };
 }
 
-function reviewAt(documents: PlanDocuments, plan: string, extent: Extent): PlanDisplay["review"] {
-  const review = reviewDocuments(documents, abridged(plan, extent));
-  return extent.full ? review : briefReview(review, `tenure plan show ${plan} --full`);
-}
-
 export function planDisplay(plan: PlanDetail, documents: PlanDocuments, extent: Extent = {}): Display {
   const cut = abridged(plan.plan, extent);
-  const review = reviewAt(documents, plan.plan, extent);
-  const head = { plan: plan.plan, digest: plan.digest, title: `Plan ${plan.plan}: ${shownTitle(plan)}`, cut };
-  if (plan.state === PlanState.applied && !needsApproval(documents.header, documents.sections))
-    return { ...head, review: { ...review, terms: [] }, outcomes: [], next: [] };
+  const stored = reviewDocuments(documents, cut);
   const cautions = splitCautions(plan);
-  const digest = canApprove(plan) ? [] : [`Plan digest: ${plan.digest}`];
-  const terms = [...stateLines(plan), ...review.terms, ...cautions.terms, ...digest];
+  const whole = withWarnings({ ...stored, blocks: asRevertOf(plan.reverts, stored.blocks) }, cautions.warnings);
+  const showAll = `tenure plan show ${plan.plan} --full`;
+  const extended = extent.full ? whole : briefReview(whole, showAll);
+  const head = { plan: plan.plan, digest: plan.digest, title: titleLine(plan), cut };
+  if (plan.state === PlanState.applied && !needsApproval(documents.header, documents.sections)) {
+    const review = { ...extended, terms: [] };
+    return { ...head, review, body: review, state: [], outcomes: [], next: [] };
+  }
+  const terms = [...extended.terms, ...cautions.terms, `Plan digest: ${plan.digest}`];
+  const state = stateLines(plan);
   return {
     ...head,
-    review: withWarnings({ ...review, terms }, cautions.warnings),
+    review: { ...extended, terms: [...state, ...terms] },
+    body: extent.full ? { ...whole, terms } : quietReview(whole, showAll, cautions.terms),
+    state,
     outcomes: [...verdictLines(extent.full ? { ...plan, staleSummary: undefined } : plan), ...runLines(plan, extent)],
     next: nextLines(plan),
   };
 }
 
+/** A change has the id of its first plan. */
+function titleLine(plan: PlanDetail): string {
+  const change = plan.change?.id ?? plan.plan;
+  const ids = change === plan.plan ? change : `${change}, plan ${plan.plan}`;
+  return `Change ${ids}: ${shownTitle(plan)}${plan.comment === undefined ? "" : ` (${plan.comment})`}`;
+}
+
 /** A plan file holds no state or outcomes. */
 export function savedPlanDisplay(saved: SavedPlan, extent: Extent = {}): Display {
   const cut = abridged("FILE", extent);
-  const review = reviewAt(saved, "FILE", extent);
+  const whole = reviewDocuments(saved, cut);
+  const body = extent.full ? whole : briefReview(whole, "tenure plan show FILE --full");
+  const state = [`${createdText(saved)} Saved copy.`];
   return {
     plan: saved.plan,
     digest: saved.digest,
     cut,
     title: `Plan ${saved.plan}: ${defaultTitle(saved.header)}`,
-    review: { ...review, terms: [`${createdText(saved)} Saved copy.`, ...review.terms] },
+    review: { ...body, terms: [...state, ...body.terms] },
+    body,
+    state,
     outcomes: [],
     next: approveLines(saved),
   };
@@ -91,6 +109,10 @@ export function savedPlanDisplay(saved: SavedPlan, extent: Extent = {}): Display
 
 export function displayLines(display: Display, form: DisplayForm, maxLength?: number): readonly TextLine[] {
   if (form === "markdown") return planMarkdown(display, maxLength);
-  const { title, review, cut, outcomes, next } = display;
-  return [{ text: title, style: "heading" }, ...paragraphs([outcomes, reviewText(review, cut), next])];
+  const { title, body, cut, state, outcomes, next } = display;
+  return paragraphs<TextLine>([
+    [{ text: title, style: "heading" }],
+    outcomes,
+    [...reviewText(body, cut), ...state, ...next],
+  ]);
 }

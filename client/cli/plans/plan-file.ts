@@ -8,7 +8,7 @@ import { type ReadOptions, parseHeaderDocument, parseSectionDocument } from "../
 import { type PlanFile, parsePlanFile, planFileFormat, provenPart } from "../../../plan/documents/plan-file.ts";
 import { type PlanListOrders, listsToOrder } from "../../../plan/review/list-orders.ts";
 import { previewDigests } from "../../../plan/procedure/steps.ts";
-import type { Previews, StepDocuments } from "../../../plan/review/review-procedure.ts";
+import type { Previews, StepDocuments } from "../../../plan/review/procedure/step-documents.ts";
 import { CliError } from "../../cli-error.ts";
 import { readTextFile, writeTextFile } from "../../text-file.ts";
 import type { Session } from "../session.ts";

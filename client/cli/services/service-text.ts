@@ -14,9 +14,10 @@ import { counted } from "../../../plan/text/value-text.ts";
 import { grouped } from "../../../model/grouped.ts";
 import { linkVerb } from "../../../plan/review/link-verb.ts";
 import { objectsText } from "../../../plan/review/brief/counted-notes.ts";
+import { definitionName } from "../../../plan/review/services/document-label.ts";
 
 export function definitionText({ definition }: ServiceView): string {
-  return `${definition.name} ${definition.version}`;
+  return definitionName(`${definition.name} ${definition.version}`);
 }
 
 export function statusText(service: ServiceView): string {

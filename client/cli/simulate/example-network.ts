@@ -52,19 +52,17 @@ function accessSwitch(floor: number): string {
     port(4, { description: "unused", enabled: false }),
   ];
   const vlan = Object.entries(VLANS).map(([id, name]) => entry({ "vlan-id": id }, { name }));
-  return root("interfaces", "interfaces", { interface: ports }) + root("vlan", "vlans", { vlan });
+  return (
+    root("interfaces", "interfaces", { interface: [...ports, managementPort()] }) + root("vlan", "vlans", { vlan })
+  );
 }
 
 function router(site: string, siteNumber: number, number: number): string {
   const other = 3 - number;
   const ip = (subnet: number, host: number): string => `10.${siteNumber}.${subnet}.${host}`;
-  const routed = (subnet: number, length: number): Elements => {
-    const address = entry({ ip: ip(subnet, number) }, { "prefix-length": length });
-    return { subinterfaces: { subinterface: entry({ index: 0 }, {}, { ipv4: { addresses: { address } } }) } };
-  };
   const ports = [
-    port(1, { description: `to ${site}-pe${other}` }, routed(0, 30)),
-    port(2, { description: "office" }, routed(10, 24)),
+    port(1, { description: `to ${site}-pe${other}` }, routed(ip(0, number), 30)),
+    port(2, { description: "office" }, routed(ip(10, number), 24)),
   ];
   const families = { "afi-safis": { "afi-safi": entry({ "afi-safi-name": "IPV4_UNICAST" }, { enabled: true }) } };
   const neighbor = entry(
@@ -79,9 +77,19 @@ function router(site: string, siteNumber: number, number: number): string {
   const protocol = entry({ identifier: "BGP", name: "BGP" }, {}, { bgp });
   const instance = entry({ name: "DEFAULT" }, { type: "DEFAULT_INSTANCE" }, { protocols: { protocol } });
   return (
-    root("interfaces", "interfaces", { interface: ports }) +
+    root("interfaces", "interfaces", { interface: [...ports, managementPort()] }) +
     root("network-instance", "network-instances", { "network-instance": instance })
   );
+}
+
+/** It has the address at which the simulator listens, so Tenure finds its management access as on a real device. */
+function managementPort(): Elements {
+  return entry({ name: "Management1" }, { type: "ethernetCsmacd", enabled: true }, routed("127.0.0.1", 8));
+}
+
+function routed(ip: string, length: number): Elements {
+  const address = entry({ ip }, { "prefix-length": length });
+  return { subinterfaces: { subinterface: entry({ index: 0 }, {}, { ipv4: { addresses: { address } } }) } };
 }
 
 function port(number: number, config: Elements, rest?: Elements): Elements {

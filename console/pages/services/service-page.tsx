@@ -20,6 +20,7 @@ import { fileEditsText, repairText } from "../../../plan/text/override-text.ts";
 import { overridesOf } from "../../../services/overrides/overrides.ts";
 import { OverrideTable } from "./overrides.tsx";
 import { Table } from "../../components/table.tsx";
+import { definitionName } from "../../../plan/review/services/document-label.ts";
 
 export function ServicePage(): ReactNode {
   const { name = "" } = useParams();
@@ -92,7 +93,7 @@ export function Service({ service }: { readonly service: ServiceDetail }): React
                   <Links to="definitions" names={[definition.name]} /> <Text>{definition.version}</Text>
                 </>
               ) : (
-                `${definition.name} ${definition.version}`
+                definitionName(`${definition.name} ${definition.version}`)
               ),
               Team: service.team,
               Devices: <Links to="devices" names={service.targets} />,

@@ -13,6 +13,7 @@ import { Name } from "../../components/text.tsx";
 import { useFilter } from "../../components/url-state.ts";
 import { useRole } from "../identity/session.ts";
 import { ServiceStatus } from "./service-page.tsx";
+import { definitionName } from "../../../plan/review/services/document-label.ts";
 
 const STATES = ["inconsistent", "outdated", "waiting", "paused", "empty", "consistent"];
 
@@ -70,7 +71,7 @@ export function ServiceTable({ services, ...table }: ServiceTableProps): ReactNo
             {service.outdated && <Lines lines={service.outdated.map(({ message }) => message)} />}
           </>
         ),
-        Definition: ({ definition }) => <Name>{`${definition.name} ${definition.version}`}</Name>,
+        Definition: ({ definition }) => <Name>{definitionName(`${definition.name} ${definition.version}`)}</Name>,
         Devices: ({ targets }) => <Links to="devices" names={targets} most={2} />,
         Changed: ({ revision }) => <RevisionLink revision={revision} />,
       }}

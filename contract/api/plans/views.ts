@@ -41,6 +41,7 @@ export const planSummary = z
     proposal: text,
     follows: text.describe("The plan that this one refreshes or reverts."),
     followsAs: z.enum(["refresh", "revert"]).optional(),
+    reverts: text.describe("The plan that it reverts, also if it refreshes another revert."),
     isProcedure: z.boolean().optional().describe("Each of its steps gets a plan of its own."),
     stepOf: text.describe("The procedure whose step it carries out."),
     staleBecause: strings.optional().describe("Why a plan that has not started is already known to be stale."),

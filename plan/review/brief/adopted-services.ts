@@ -5,7 +5,7 @@ import type { PlanHeader, PlanSection, PlannedDefinition, PlannedInstance } from
 import { counted } from "../../text/value-text.ts";
 import { deviceRanges } from "../device-ranges.ts";
 import type { DiffLine } from "../review.ts";
-import { documentKind, documentLabel } from "../services/document-label.ts";
+import { definitionName, documentKind, documentLabel, isBuiltInKind } from "../services/document-label.ts";
 
 /** Fewer are shown in full. */
 export const MIN_COUNTED = 3;
@@ -75,12 +75,14 @@ export function adoptedLines(instances: readonly PlannedInstance[]): readonly Di
       : [],
   );
   const pools = instances.flatMap(({ allocations = [] }) => allocations.map(({ pool }) => pool));
+  const definitions = instances.flatMap(({ after }) => (after ? definitionName(after.definition) : []));
   const text = `${counted(instances.length, "service")} on ${devices}`;
   return [
     { kind: "create", depth: 0, text, remark: "existing configuration" },
+    ...tally("kind", definitions.filter(isBuiltInKind), "service"),
     ...tally(
       "definition",
-      instances.flatMap(({ after }) => after?.definition ?? []),
+      definitions.filter((each) => !isBuiltInKind(each)),
       "service",
     ),
     ...STATED_FIELDS.flatMap((field) => tally(field, fieldValues(instances, field), "service")),

@@ -11,22 +11,48 @@ import { documentLabel } from "./document-label.ts";
 
 const NOT_REPAIRED = "A paused service or device is not repaired, nor is a node that a rule only depends on.";
 
+/** By requirement. Any other is a position. */
+const UNMET: Readonly<Record<string, string>> = {
+  absent: "is configured, but its file rules it out",
+  present: "is missing, but its file has it",
+  "absent from its exclusive list": "is configured, but the exclusive list in its file does not have it",
+  "no other entries": "has entries that the exclusive list in its file does not have",
+};
+
 function differenceText(difference: Difference): string {
-  const { service, reason, devices = [], path = "", requirement, required, found, more, decision } = difference;
+  const { service, reason, devices = [], more, decision } = difference;
   const subject = `service ${service}`;
   const where = deviceRanges(devices);
   const when = decision && revisionText(decision);
-  const values =
-    requirement === undefined ? `is ${valueText(found)}, not ${valueText(required)}` : `is not ${requirement}`;
   const others = more === undefined ? "" : `, and ${counted(more, "more node")} changed`;
   return {
-    override: `${subject} on ${where}: ${pathWords(path)} ${values}${others}, since ${when ?? ""}`,
+    override: `${subject} on ${where}: ${overrideText(difference)}${others}, since ${when ?? ""}`,
     revert: `${subject} differs from its file since ${when ?? ""}`,
     drift: `${subject} on ${where}: the running configuration differed at the last read`,
     unverified: `${subject} on ${where}: the running configuration is not known`,
     unreadable: `${subject} is not repaired on ${where}, which could not be read`,
     paused: `${subject} is outdated, but paused`,
   }[reason];
+}
+
+function overrideText({ path = "", requirement, required, found }: Difference): string {
+  const node = pathWords(path);
+  const subject = node.replace(/(?: config)? \S+$/u, "");
+  const name = node.split(" ").at(-1) ?? "";
+  const isDown = isShutDown(name, requirement === "absent" ? (found ?? true) : found);
+  const isWantedDown = isShutDown(name, requirement === "present" ? true : required);
+  if (isDown && !isWantedDown) return `${subject} is shut down, but its file says enabled`;
+  if (isWantedDown && !isDown) return `${subject} is enabled, but its file says shut down`;
+  if (requirement !== undefined)
+    return `${node} ${UNMET[requirement] ?? `has moved, but its file puts it ${requirement}`}`;
+  return `${node} is ${found === undefined ? "not set" : valueText(found)}, but its file says ${valueText(required)}`;
+}
+
+/** RFC 7951 writes a leaf of type empty as `[null]`. */
+function isShutDown(name: string, value: Difference["found"]): boolean {
+  if (value === undefined) return false;
+  if (name === "shutdown" || name === "disable") return value !== false;
+  return (name === "enabled" && value === false) || (name === "admin-state" && value === "disable");
 }
 
 function remedyOf({ reason, required }: Difference): FileRemedy | undefined {

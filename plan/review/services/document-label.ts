@@ -28,6 +28,16 @@ export function ownName(storedName: string): string {
   return storedName.slice(storedName.indexOf(".") + 1);
 }
 
+/** The names of kinds, such as `VLAN`, have a capital letter; those of templates have none. A version may follow the name. */
+export function isBuiltInKind(definition: string): boolean {
+  return /^[^ ]*[A-Z]/u.test(definition);
+}
+
+/** From `NAME VERSION`. A kind has no version in lists, where `VLAN 1` would read as a VLAN. */
+export function definitionName(definition: string): string {
+  return isBuiltInKind(definition) ? definition.replace(/ .*/su, "") : definition;
+}
+
 /** `definition customer 2`, `pool vlans`. Only definitions have versions. */
 export function documentLabel(storedName: string, version?: string): string {
   const kind = documentKind(storedName);

@@ -19,6 +19,7 @@ export interface PlanSubject {
   readonly title: string;
   readonly comment?: string | undefined;
   readonly commit?: PutCommit | undefined;
+  readonly reverts?: string | undefined;
   readonly requestedBy?: string | undefined;
   readonly devices: readonly string[];
   readonly services: readonly string[];
@@ -60,6 +61,7 @@ async function readSubject(store: GraphStore, plan: PlanRecord): Promise<PlanSub
       options?.title ?? (await submissionTitle(store, header, submission)) ?? defaultTitle({ ...header, ...notes }),
     comment: options?.comment,
     commit: commitOf(submission),
+    reverts: submission?.kind === "revert" ? submission.plan : undefined,
     requestedBy: await requesterOf(store, plan),
     devices: [...new Set(devices)].sort(compareNames),
     services: [...new Set(services.map(({ service }) => service))],

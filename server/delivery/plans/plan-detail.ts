@@ -92,7 +92,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     ? await remarksOn(context, view, view.plan.isProcedure ? stepSections : Object.values(sections), blockedBy)
     : { risks: [], cautions: [], weakTransports: [] };
   const late = await devicesCatchingUp(store, view);
-  if (isUndecided(view) && isLarge(view.plan)) await reviewOf(context, digest);
+  if (isUndecided(view) && isLarge(view.plan)) await reviewOf(context, digest, line.reverts);
   return {
     ...line,
     change: await changeDetail(context, await read(view)),

@@ -17,6 +17,8 @@ import { runJob } from "../../base/stored/large/run-job.ts";
 import { breathe } from "../../../runtime/in-turns.ts";
 import type { PlanHeader } from "../../../plan/documents/plan-document.ts";
 import { previewDigests } from "../../../plan/procedure/steps.ts";
+import { asRevertOf } from "../../../plan/review/shown-cause.ts";
+import { planSubject } from "../../base/stored/plan-subject.ts";
 
 interface Form extends Pick<PlanReview, "terms" | "blocks" | "foldedWarnings"> {
   readonly rows: readonly ReviewRow[];
@@ -36,8 +38,10 @@ const REVIEWS: CacheKind<PreparedReview> = {
 };
 
 export async function reviewPage(context: ServerContext, plan: string, query: ReviewQuery): Promise<PlanReviewPage> {
-  const { digest } = (await findPlan(context.store, plan)).plan;
-  const { forms, warnings, breaks, totals, summary, ...review } = await reviewOf(context, digest);
+  const record = (await findPlan(context.store, plan)).plan;
+  const { digest } = record;
+  const { reverts } = await planSubject(context, record);
+  const { forms, warnings, breaks, totals, summary, ...review } = await reviewOf(context, digest, reverts);
   const form = forms[query.form];
   const rows = query.find === "" ? form.rows : findRows(forms.full.blocks, query.find);
   const foldedWarnings = form.foldedWarnings.map(({ text, details }) => ({
@@ -64,8 +68,9 @@ export async function planListOrders(context: ServerContext, plan: string): Prom
   return (await reviewOf(context, (await findPlan(context.store, plan)).plan.digest)).orders;
 }
 
-export function reviewOf(context: ServerContext, digest: string): Promise<PreparedReview> {
-  return context.caches.load(REVIEWS, digest, () => prepare(context, digest));
+/** `reverts` is the plan that this one reverts, which its documents do not name. */
+export function reviewOf(context: ServerContext, digest: string, reverts?: string): Promise<PreparedReview> {
+  return context.caches.load(REVIEWS, digest + (reverts ?? ""), () => prepare(context, digest, reverts));
 }
 
 /** The review of such a plan is prepared before anybody opens it. */
@@ -89,7 +94,7 @@ async function ordersOf(context: ServerContext, sections: readonly SectionLists[
   return orders;
 }
 
-async function prepare(context: ServerContext, digest: string): Promise<PreparedReview> {
+async function prepare(context: ServerContext, digest: string, reverts: string | undefined): Promise<PreparedReview> {
   const header = await readHeader(context.store, digest);
   const previews = new Map<string, PlanHeader>();
   for (const each of header.procedure ? previewDigests(header.procedure) : [])
@@ -105,7 +110,8 @@ async function prepare(context: ServerContext, digest: string): Promise<Prepared
   }
   const orders = await ordersOf(context, used);
   const size = [...sections.values()].reduce((sum, { length }) => sum + length, 0);
-  const review = await runJob("reviewSections", { header, previews, sections, orders }, size);
+  const stored = await runJob("reviewSections", { header, previews, sections, orders }, size);
+  const review = { ...stored, blocks: asRevertOf(reverts, stored.blocks) };
   const full = formOf(review);
   await breathe();
   return { ...review, orders, forms: { full, brief: formOf(briefReview(review)) } };

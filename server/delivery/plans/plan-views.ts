@@ -14,6 +14,7 @@ import { mayStart, obstacleText } from "./start-gate.ts";
 import { passesByItself } from "../../../plan/lifecycle/lasting-approvals.ts";
 import { planWindow } from "../../base/stored/stored-plan.ts";
 import type { GoalContext } from "./staleness/changed-goals.ts";
+import { UNGUARDED_WRITE } from "../../../plan/text/device-limits.ts";
 
 export async function planSummary(context: GoalContext, view: PlanView): Promise<PlanSummary> {
   const { store } = context;
@@ -132,7 +133,9 @@ export async function planOutcomes(
 ): Promise<readonly PlanOutcome[]> {
   return Promise.all(
     outcomes.map(async ({ device, outcome }) => {
-      const { kind, message, reason, observation, differences, undo, warnings = [], test, rejected, state } = outcome;
+      const { kind, message, reason, observation, differences, undo, test, rejected, state } = outcome;
+      // The device's page states this one.
+      const warnings = (outcome.warnings ?? []).filter((text) => text !== UNGUARDED_WRITE);
       return {
         device,
         name: (await store.device(device))?.name ?? device,

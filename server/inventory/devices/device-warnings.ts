@@ -1,10 +1,20 @@
 /** The warnings that are true of every plan for a device. */
 import type { DeviceDetail } from "../../../contract/api/devices/views.ts";
 import { isStoreError } from "../../../graph/store-error.ts";
-import { NOT_SAVED, NO_ROLLBACK, WEAK_TRANSPORTS, unknownManagement } from "../../../plan/text/device-limits.ts";
+import {
+  NOT_SAVED,
+  NO_LOCK,
+  NO_ROLLBACK,
+  UNGUARDED_WRITE,
+  WEAK_TRANSPORTS,
+  lacksLocks,
+  unknownManagement,
+} from "../../../plan/text/device-limits.ts";
 import type { CacheContext } from "../../base/caches.ts";
 import { readHeader, sectionFacts } from "../../base/stored/plan-document.ts";
 import { planSubject } from "../../base/stored/plan-subject.ts";
+import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
+import type { PlanClass } from "../../../graph/plans/plan-index.ts";
 
 const SEARCHED_PLANS = 200;
 
@@ -13,19 +23,37 @@ export async function withDeviceWarnings(context: CacheContext, detail: DeviceDe
   const warnings = [
     ...(commitClass === "direct" ? [NO_ROLLBACK.text] : []),
     ...(commitClass !== "read-only" && discovery?.saved === false ? [NOT_SAVED.text] : []),
+    ...(commitClass === "read-only" ? [] : await lockWarnings(context, detail).catch(unlessDamaged)),
     ...WEAK_TRANSPORTS.flatMap(([mode, text]) => (tls?.mode === mode ? text : [])),
     ...(await managementWarnings(context, detail).catch(unlessDamaged)),
   ];
   return warnings.length === 0 ? detail : { ...detail, warnings };
 }
 
+/** Newest first. Only the latest plans of the network are searched. */
+async function* plansFor(context: CacheContext, device: string, planClass: PlanClass): AsyncIterable<PlanRecord> {
+  let searched = 0;
+  for (const { plan } of (await context.store.planIndex()).classes.newestFirst(planClass)) {
+    searched += 1;
+    if (searched > SEARCHED_PLANS) return;
+    if ((await planSubject(context, plan)).devices.includes(device)) yield plan;
+  }
+}
+
+/** Where the protocol has locks or entity-tags, only a write shows whether they work. */
+async function lockWarnings(context: CacheContext, { id, name, provider }: DeviceDetail): Promise<readonly string[]> {
+  if (lacksLocks(provider)) return [NO_LOCK];
+  for await (const { plan, operations } of plansFor(context, name, "written")) {
+    const outcomes = operations === 0 ? [] : await context.store.outcomes(plan);
+    const outcome = outcomes.find(({ device }) => device === id)?.outcome;
+    if (outcome?.kind === "applied") return outcome.warnings?.includes(UNGUARDED_WRITE) === true ? [NO_LOCK] : [];
+  }
+  return [];
+}
+
 /** Only planning knows the session's address and user, so this is the finding of the last plan with operations for the device. */
 async function managementWarnings(context: CacheContext, { id, name }: DeviceDetail): Promise<readonly string[]> {
-  let searched = 0;
-  for (const { plan } of (await context.store.planIndex()).classes.newestFirst("with-operations")) {
-    searched += 1;
-    if (searched > SEARCHED_PLANS) break;
-    if (!(await planSubject(context, plan)).devices.includes(name)) continue;
+  for await (const plan of plansFor(context, name, "with-operations")) {
     const section = (await readHeader(context.store, plan.digest)).sections[name];
     const facts = section === undefined ? undefined : await sectionFacts(context, section);
     if (facts?.device !== id || facts.operations === 0) continue;

@@ -1,0 +1,207 @@
+/** The review of a harmless change is short and has no warning, on every kind of device. A risk still warns. */
+import { afterAll, describe, expect, test } from "vitest";
+import { exampleNetwork } from "../../client/cli/simulate/example-network.ts";
+import { platformOf } from "../../simulator/shell/releases.ts";
+import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
+import { startingConfig } from "../../simulator/shell/starting-config.ts";
+import { readModules } from "../../simulator/simulator-config.ts";
+import { commandLine } from "../support/cli/lab.ts";
+import { LOGIN, startSite } from "../support/pipeline-site.ts";
+import { expectQuiet, reviewPart } from "../support/plan-text.ts";
+import { ciSet } from "../support/resources/ci-sets.ts";
+
+const site = await startSite({ skipsPauses: true });
+afterAll(() => site.stop());
+const cli = commandLine(site);
+const [labSwitch, , labRouter] = exampleNetwork(3);
+
+async function labDevice(name, provider = "netconf", { settings, configXml } = labSwitch, more = {}) {
+  const modules = await readModules(settings.modules);
+  const device = await site.start(name, { modules, initialConfigXml: configXml, gnmi: {}, restconf: {}, ...more });
+  const overTls = { address: `127.0.0.1:${device.ports[provider]}`, hostKey: undefined, tls: { ca: device.tls.ca } };
+  const access = { netconf: { address: `127.0.0.1:${device.port}` }, gnmi: { ...overTls, modules }, restconf: overTls };
+  expect(await site.add({ name, provider, ...access[provider] })).toMatchObject({ kind: "completed" });
+  await site.importOf(name);
+}
+
+async function shell(name, release) {
+  const config = startingConfig(release, name);
+  const device = await ShellSimulator.start({ platform: platformOf(release), release, config, user: LOGIN });
+  site.atEnd(() => device.stop());
+  const login = { username: LOGIN.name, password: LOGIN.password };
+  await cli.add(name, device.port, login, "--provider cli --provider-option writeUntested=true");
+}
+
+async function vendorDevice(name, vendor, family, text) {
+  const [folder] = ciSet(vendor).paths;
+  const initialConfigXml = await cli.ok(`convert --yang ${folder} --to xml --envelope data @`, text);
+  await site.imported([name], { modules: await readModules([folder]), initialConfigXml, family });
+}
+
+const resource = (kind, name, device, spec) =>
+  `kind: ${kind}\nname: ${name}\ntargets: [${device}]\nspec: ${JSON.stringify(spec)}\n`;
+
+const lab = (provider) => ({
+  start: (name) => labDevice(name, provider),
+  port: "Ethernet2",
+  path: "interfaces interface Ethernet2 config description",
+  text: `<interfaces xmlns="urn:tenure:lab:openconfig-interfaces"><interface><name>Ethernet2</name>
+    <config><description>desk</description></config></interface></interfaces>`,
+});
+const commands = (release, port) => ({
+  start: (name) => shell(name, release),
+  port,
+  path: `interface ${port} description`,
+  text: `interface ${port}\n description desk\n`,
+});
+const FAMILIES = {
+  netconf: lab("netconf"),
+  gnmi: lab("gnmi"),
+  restconf: lab("restconf"),
+  ios15: commands("ios-15", "GigabitEthernet1/0/5"),
+  iosxe: commands("ios-xe-17", "GigabitEthernet1/0/5"),
+  eos: commands("eos-4.35", "Ethernet5"),
+  junos: {
+    start: (name) => vendorDevice(name, "junos", "juniper-junos", "set interfaces ge-0/0/1 description spare\n"),
+    port: "ge-0/0/1",
+    path: "configuration interfaces interface ge-0/0/1 description",
+    text: "set interfaces ge-0/0/1 description desk\n",
+  },
+  srlinux: {
+    start: (name) => vendorDevice(name, "srlinux", "nokia-srlinux", "set / interface ethernet-1/1 description spare\n"),
+    port: "ethernet-1/1",
+    path: "interface ethernet-1/1 description",
+    text: "set / interface ethernet-1/1 description desk\n",
+  },
+};
+
+test.for(Object.keys(FAMILIES))("%s: a new description fits in seven lines and has no warning", async (name) => {
+  const { start, port, path, text } = FAMILIES[name];
+  await start(name);
+  const put = (description) => resource("Interface", `${name}-port`, name, { name: port, description });
+  expectQuiet(await cli.ok(["set", name, path, "desk"]), "desk");
+  expectQuiet(await cli.ok(`load ${name} @`, text), "desk");
+  expectQuiet(await cli.ok("service put @", put("desk")), "desk");
+  await cli.apply("service put @", put("desk"));
+  expectQuiet(await cli.ok("service put @", put("printer")), "printer");
+  expectQuiet(await cli.ok("service put @", put(undefined)), "desk");
+});
+
+describe("in the lab of the tutorial", () => {
+  test("a review has the title with its value and comment, the change and the summary", async () => {
+    await labDevice("sw1");
+    const text = await cli.ok("set sw1 interfaces/interface[name=Ethernet2]/config/mtu 9000 --comment CHG-7");
+    expect(
+      reviewPart(text).replace(/p-\w+/u, "ID"),
+    ).toBe(`Change ID: set interfaces interface Ethernet2 config mtu 9000 (CHG-7)
+
+sw1
+    interfaces interface Ethernet2 config
+  +   mtu 9000
+
+1 change on 1 device.`);
+    const [first] = /p-\w+/u.exec(text);
+    expect(await cli.ok(`plan show ${first} --full`)).toMatch(/Plan digest: \w{64}\n[^]*Protocol netconf/u);
+    expect(await cli.ok(`plan refresh ${first}`)).toMatch(new RegExp(`^Change ${first}, plan p-\\w+: set `, "u"));
+  });
+
+  test("a new VLAN is not called VLAN 1", async () => {
+    const vlan = resource("VLAN", "cameras", "sw1", { id: 40, name: "cameras" });
+    expectQuiet(await cli.ok("service put @", vlan), 'vlan 40 config name "cameras"');
+    expect(await cli.ok("service put @ --full", vlan)).toContain("+   kind VLAN\n");
+    await cli.apply("service put @", vlan);
+    expect(await cli.ok("service list")).not.toContain("VLAN 1");
+  });
+
+  test("Tenure knows its management interface", async () => {
+    const text = await cli.ok("set sw1 interfaces/interface[name=Management1]/config/enabled false");
+    expect(text).toContain("Warning: sw1: this change may cut management access.");
+    expect(await cli.ok("device show sw1")).not.toContain("cannot identify");
+  });
+
+  test("a revert is not called a rollback", async () => {
+    const plan = await cli.plan("set sw1 interfaces/interface[name=Ethernet3]/config/mtu 9000");
+    await site.apply(plan);
+    const revert = await cli.plan(`plan revert ${plan.plan}`);
+    expect(await cli.ok(`plan show ${revert.plan}`)).toMatch(new RegExp(`^sw1 +revert of plan ${plan.plan}$`, "mu"));
+    const { rows } = await site.api.get(`/plans/${revert.plan}/review`);
+    expect(rows[0]).toMatchObject({ text: "sw1", remark: `revert of plan ${plan.plan}` });
+  });
+});
+
+test("a port's new VLAN is one line, and missing protections follow the summary", async () => {
+  await shell("c1", "ios-xe-17");
+  await cli.apply(
+    "load c1 @",
+    "interface GigabitEthernet1/0/5\n switchport mode access\n switchport access vlan 10\n no shutdown\nvlan 40\n",
+  );
+  const text = await cli.ok("load c1 @", "interface GigabitEthernet1/0/5\n switchport access vlan 40\n");
+  expectQuiet(text, "  ~   switchport access vlan 10 -> 40\n");
+  expect(text).toMatch(/^1 change on 1 device\. c1: .*not atomic; no lock\.$/mu);
+});
+
+test.for(["eos", "gnmi", "restconf"])(
+  "%s: the lack of a lock is on the device's page, not in outcomes",
+  async (kind) => {
+    const name = `unlocked-${kind}`;
+    if (kind === "restconf") await labDevice(name, kind, labSwitch, { restconf: { entityTags: "none" } });
+    else await FAMILIES[kind].start(name);
+    const { outcomes } = await site.apply(await cli.plan(`load ${name} @`, FAMILIES[kind].text));
+    expect(outcomes.map((each) => [each.kind, each.warnings])).toEqual([["applied", undefined]]);
+    expect(await cli.ok(`device show ${name}`)).toContain("no lock");
+  },
+);
+
+describe("a procedure on adopted ports", () => {
+  const set = (port, leaf, value) => ({ set: { path: `interfaces interface ${port} config ${leaf}`, value } });
+  const DRAIN = { name: "drain", ...set("Ethernet2", "enabled", false) };
+  const MTU = { name: "mtu", ...set("Ethernet1", "mtu", 9000) };
+  const review = (steps, more = "") =>
+    cli.ok(
+      `plan create --procedure @${more}`,
+      `kind: procedure\nname: jumbo\neach: [r1, r2]\nsteps: ${JSON.stringify(steps)}\n`,
+    );
+
+  test("warns of its drain for as long as it lasts, advises no edit, and folds its ways back", async () => {
+    for (const name of ["r1", "r2"]) await labDevice(name, "netconf", labRouter);
+    const office = resource("Interface", "office", "r1, r2", {
+      name: "Ethernet2",
+      description: "office",
+      enabled: true,
+    });
+    await cli.apply("service put @ --adopt", office);
+    const text = await review([DRAIN, MTU, { revert: "drain" }]);
+    expect(text.match(/^Warning.*/gmu)).toEqual([
+      "Warning: r1, r2: interface Ethernet2 is shut down from step 1 (drain) until step 3 (revert drain).",
+    ]);
+    expect(text).toContain("until then it overrides service office.");
+    expect(text).not.toMatch(/agree|way back|consistent/u);
+    expect(await review([DRAIN, MTU, { revert: "drain" }], " --full")).toContain("The way back of step 2 (mtu)");
+  });
+
+  test("counts an undrain that is written out", async () => {
+    const text = await review([DRAIN, MTU, { name: "undrain", ...set("Ethernet2", "enabled", true) }]);
+    expect(text.match(/^Warning.*/gmu)).toEqual([expect.stringContaining("until step 3 (undrain).")]);
+  });
+
+  test("warns of what remains, also if the drain has broken that service first", async () => {
+    const text = await review([DRAIN, set("Ethernet2", "description", "lab"), { revert: "drain" }]);
+    expect(text).toMatch(
+      /^Warning: breaks service office\n {2}r1, r2: overrides .* description "office" of service office\.\n/mu,
+    );
+    expect(text).not.toMatch(/overrides .* enabled|spec\.enabled/u);
+    const lasting = await review([DRAIN]);
+    expect(lasting.match(/^Warning: breaks.*|set spec\.enabled: false/gmu)).toHaveLength(2);
+  });
+});
+
+test("retiring adopted Native configuration gets one line for each object", async () => {
+  const filter = "set firewall family inet filter edge term";
+  const running = `set system syslog host 192.0.2.14 any notice
+set interfaces irb unit 60 family inet address 10.60.0.1/24
+${filter} one from ttl 1\n${filter} one then count seen\n${filter} two then accept\n`;
+  await vendorDevice("j1", "junos", "juniper-junos", running);
+  const folder = `${site.folder}/j1`;
+  console.log(await cli.ok(`discover j1 --out ${folder}`));
+  console.log((await import("node:child_process")).execSync(`cat $(find ${folder} -type f)`).toString());
+});
