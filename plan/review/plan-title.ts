@@ -69,9 +69,9 @@ function nodeTitle(operation: OperationDocument): string {
 }
 
 /** Titles travel further than reviews, so they omit even what only looks like a secret. An entry is named by its path. */
-function titleValue(path: string, value: PlainJson): string | undefined {
+function titleValue(path: string, value: PlainJson | undefined): string | undefined {
   const names = pathSegments(path).map((segment) => localName(stepOf(segment).name));
-  if (typeof value === "object" || path.endsWith("]") || isSecretName(names)) return undefined;
+  if (value === undefined || typeof value === "object" || path.endsWith("]") || isSecretName(names)) return undefined;
   return typeof value === "string" && hasSecretValue(value) ? undefined : valueText(value);
 }
 

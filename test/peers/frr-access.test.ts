@@ -13,6 +13,7 @@ import { lacksUml, startUmlRouter } from "../support/cli/uml-router.ts";
 import { openVtysh } from "../support/cli/vtysh-session.ts";
 import { eventually } from "../support/eventually.ts";
 import { startSite } from "../support/pipeline-site.ts";
+import { expectQuiet } from "../support/plan-text.ts";
 
 const IS_LONG = process.env["TENURE_TEST_LONG"] !== undefined;
 
@@ -112,6 +113,11 @@ describe.skipIf(lacksRouters).each(IS_LONG ? FRR_RELEASES : ["8.4"])("FRR %s", {
     forward?.close();
     await Promise.all([console1?.close(), console2?.close()]);
     await Promise.all([site?.stop(), r1?.stop(), r2?.stop()]);
+  });
+
+  test("a new description fits in seven lines and has no warning", async () => {
+    expectQuiet(await cli.ok("load r1 @", "interface to-r2\n description core"), "description core");
+    expectQuiet(await cli.ok(["set", "r1", "interface to-r2 description", "core"]), "description core");
   });
 
   test("a passive uplink needs the management option", async () => {

@@ -87,10 +87,8 @@ describePeer("RESTCONF on OpenDaylight", opendaylightMissing ?? curlMissing, () 
 
     async function runServiceLifecycle(): Promise<void> {
       const result = await site.apply(await site.put(serviceFile("route", ["odl"], { name: "route", rules: RULES })));
-      expect(result).toMatchObject({
-        state: "applied",
-        outcomes: [{ warnings: [expect.stringMatching(/^unguarded/u)] }],
-      });
+      expect(result).toMatchObject({ state: "applied" });
+      expect((await site.show("odl")).warnings).toContainEqual(expect.stringMatching(/^no lock/u));
       const applied = await running();
       expect(applied).toMatchObject(box({ quota: "2", routes: { route: [{ metric: 5 }] } }));
       expect(await site.drift(["odl"])).toMatchObject([{ kind: "in-sync" }]);
