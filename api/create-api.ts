@@ -11,6 +11,7 @@ import { addPolicyRoutes } from "./system/policy-routes.ts";
 import { addCiRoutes } from "./ci/routes.ts";
 import { addDeviceRoutes } from "./devices/routes.ts";
 import { addHistoryRoutes } from "./history/routes.ts";
+import { addReportRoutes } from "./reports/routes.ts";
 import { addRunningRoutes } from "./running/routes.ts";
 import { addExportRoutes } from "./export/routes.ts";
 import { addImpactRoutes } from "./impact/routes.ts";
@@ -148,6 +149,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   addPlanRoutes(app, context, ci);
   addHistoryRoutes(app, context, logger);
   addRunningRoutes(app, context);
+  addReportRoutes(app, context);
   addImpactRoutes(app, context);
   addExportRoutes(app, context);
   addQueryRoutes(app, context);

@@ -1,10 +1,11 @@
 /** How the audit log, events, the CLI and the console describe a version of a running configuration. */
 import type { RunningVersion, VersionAuthor } from "./api/running/views.ts";
+import { peopleText } from "./attribution.ts";
 
 export function authorText(author: VersionAuthor): string {
   switch (author.kind) {
     case "plan":
-      return `${author.user} (${author.undo ? "undo of " : ""}plan ${author.plan})`;
+      return `${peopleText(author.user, author)} (${author.undo ? "undo of " : ""}plan ${author.plan})`;
     case "device":
       return `${author.user} (on the device)`;
     case "unknown":

@@ -84,7 +84,7 @@ export interface GraphStore extends StoreReads, StoreWrites {
   readonly documents: EncryptedDocuments;
   readonly sealedDocuments: SealedDocuments;
   readonly clock: ClockWatch;
-  readonly journal: Pick<Journal, "last">;
+  readonly journal: Pick<Journal, "last" | "base">;
   readonly locks: Locks;
   readonly transactions: TransactionJournal;
   readonly losses: LossLog;

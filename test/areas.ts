@@ -123,6 +123,12 @@ export const AREAS: readonly Area[] = [
     story: tests("pipeline", "compliance-report"),
   },
   {
+    name: "change reports",
+    sources: ["analysis/changes/**", ...nouns("reports")],
+    tests: [...tests("integration/api", "report-limits"), ...tests("pipeline", "report")],
+    story: tests("pipeline", "report"),
+  },
+  {
     name: "state checks",
     sources: ["analysis/health/**", "{plan,server/intent}/state/**", "activities/device/health/**"],
     tests: [

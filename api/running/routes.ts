@@ -1,6 +1,7 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { RequestContext } from "../../server/inventory/request-context.ts";
 import type { Audience } from "../../server/inventory/running/shown-tree.ts";
+import { creditedList } from "../../server/inventory/running/version-credit.ts";
 import { diffVersions } from "../../server/inventory/running/version-diff.ts";
 import { runningText } from "../../server/inventory/running/version-text.ts";
 import { listVersions, versionFeed } from "../../server/inventory/running/versions.ts";
@@ -9,8 +10,8 @@ import { callerOf } from "../identity/caller.ts";
 
 export function addRunningRoutes(app: FastifyInstance, context: RequestContext): void {
   const { store } = context;
-  route(app, "GET /v1/devices/:device/running/versions", ({ params, query }) =>
-    listVersions(store, params.device, query),
+  route(app, "GET /v1/devices/:device/running/versions", async ({ params, query }) =>
+    creditedList(context, await listVersions(store, params.device, query)),
   );
   route(app, "GET /v1/devices/:device/running/config", ({ params, query, request }) =>
     runningText(context, params.device, query, audienceOf(request, query.maskPossibleSecrets === "true")),

@@ -129,6 +129,10 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
       load: async () => (await import("./plans/plan.ts")).addPlan,
     },
     {
+      words: { changes: "List unfinished changes, or report the changes of a period" },
+      load: async () => (await import("./reports/changes.ts")).addChanges,
+    },
+    {
       words: { ci: "Plan pull requests, and apply them after the merge" },
       load: async () => (await import("./ci/ci.ts")).addCi,
     },

@@ -4,6 +4,7 @@ import type { DeviceView } from "../../contract/api/devices/views.ts";
 import { visibleBlock } from "../../model/visible-text.ts";
 import { matchingLines } from "../../plan/review/text-rows.ts";
 import { linesOf } from "../../plan/text/unified-diff.ts";
+import { download } from "./download.ts";
 import { Choice } from "./filter-form.tsx";
 import { Search, shownOf } from "./search.tsx";
 import { useFilter } from "./url-state.ts";
@@ -51,13 +52,4 @@ export function ConfigurationText({ text, format, name }: TextProps): ReactNode 
       )}
     </>
   );
-}
-
-function download(name: string, text: string): void {
-  const link = document.createElement("a");
-  link.download = name;
-  // A type that the browser never renders.
-  link.href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
-  link.click();
-  URL.revokeObjectURL(link.href);
 }

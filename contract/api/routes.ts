@@ -13,6 +13,7 @@ import { impactRoutes } from "./impact/routes.ts";
 import { planRoutes } from "./plans/routes.ts";
 import { poolRoutes } from "./pools/routes.ts";
 import { queryRoutes } from "./queries/routes.ts";
+import { reportRoutes } from "./reports/routes.ts";
 import { runningRoutes } from "./running/routes.ts";
 import { serviceRoutes } from "./services/routes.ts";
 import { sourceRoutes } from "./sources/routes.ts";
@@ -23,6 +24,7 @@ type RouteTables = typeof systemRoutes &
   typeof deviceRoutes &
   typeof credentialRoutes &
   typeof changeRoutes &
+  typeof reportRoutes &
   typeof ciRoutes &
   typeof serviceRoutes &
   typeof sourceRoutes &
@@ -43,6 +45,7 @@ export const routes: RouteTables = {
   ...deviceRoutes,
   ...credentialRoutes,
   ...changeRoutes,
+  ...reportRoutes,
   ...ciRoutes,
   ...serviceRoutes,
   ...sourceRoutes,

@@ -38,28 +38,37 @@ export interface PlanReads {
   approvals(plan: string): Promise<readonly (ApprovalView & Moment)[]>;
   /** The newest outcome of each device of a plan. */
   outcomes(plan: string): Promise<readonly (OutcomeView & Moment)[]>;
+  /** All outcomes of these plans, oldest first: also those that a retry or recovery has replaced. */
+  outcomeHistory(plans: readonly string[]): Promise<readonly (OutcomeView & Moment)[]>;
   decision(transaction: string): Promise<DecisionView | undefined>;
 }
 
 export function createPlanReads({ rows, parse, firstForm, catalog }: Reader): PlanReads {
   const planIndex = async (): Promise<PlanLookup> => (await catalog()).plans;
+  async function outcomeHistory(plans: readonly string[]): Promise<readonly (OutcomeView & Moment)[]> {
+    const index = await planIndex();
+    const spans = plans.flatMap((plan) => index.outcomeSpans(plan));
+    const records = new Set(spans.flatMap(({ first, last }) => keyRange(first, last)));
+    const wanted = new Set(plans);
+    const found: (OutcomeView & Moment)[] = [];
+    for (const ids of batches([...records].sort((a, b) => a - b))) {
+      for (const row of await rows(statements.OUTCOMES, { ids })) {
+        if (!wanted.has(String(row["plan"]))) continue;
+        found.push({ ...(await parse<OutcomeView>(row["form"])), record: Number(row["record"]) });
+      }
+    }
+    return found;
+  }
   return {
     planIndex,
     plans: async (states) => (await planIndex()).classes.of(states ?? ["all"]),
     plan: async (id) => (await planIndex()).get(id),
     approvals: async (plan) => (await planIndex()).approvals(plan),
     async outcomes(plan) {
-      const records = (await planIndex()).outcomeSpans(plan).flatMap(({ first, last }) => keyRange(first, last));
-      const newest = new Map<string, OutcomeView & Moment>();
-      for (const ids of batches(records)) {
-        for (const row of await rows(statements.OUTCOMES, { ids })) {
-          if (row["plan"] !== plan) continue;
-          const outcome = await parse<OutcomeView>(row["form"]);
-          newest.set(outcome.device, { ...outcome, record: Number(row["record"]) });
-        }
-      }
+      const newest = new Map((await outcomeHistory([plan])).map((outcome) => [outcome.device, outcome]));
       return [...newest.values()].sort((a, b) => compareText(a.device, b.device));
     },
+    outcomeHistory,
     decision: (transaction) => firstForm<DecisionView>(statements.DECISION, { id: transaction }),
   };
 }

@@ -32,7 +32,7 @@ test.skipIf(lacksRouters)("two manual edits and a plan give three commits, also 
   expect(git("log", "--reverse", "-3", "--format=%an: %s").split("\n")).toEqual([
     "unknown: r1: version 2, +1 -0",
     "unknown: r1: version 3, +1 -0",
-    "operator1: r1: version 4, +1 -0",
+    expect.stringMatching(/^operator1: (?!r1: version)/u),
   ]);
   const lines = [...EDITS, PLANNED];
   expect(git("log", "--reverse", "-3", "-p").match(/(?<=^\+)ip .*/gmu)).toEqual(lines);

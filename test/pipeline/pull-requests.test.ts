@@ -1,4 +1,5 @@
 /** What the server makes of open pull requests, on the mock of GitHub. The whole flow runs on Gitea, in `test/peers`. */
+import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -364,4 +365,17 @@ test("a late device does not get the change of a pull request that was closed", 
   await pull.close();
   await pull.shows("apply", "failure");
   expect(await json("bob", "status")).not.toHaveProperty("owed");
+});
+
+test("the report, the versions and the backup commit of a merged pull request name its author", async () => {
+  const { open, json } = await lab();
+  const pull = await open("alice", file("phones", 2000));
+  expect(await pull.merge()).toMatchObject(ends("applied"));
+  const { rows } = await json("bob", "changes", "--since", "-1h");
+  expect(rows).toMatchObject([{ devices: ["r1"], title: "b1", author: "alice", approvers: ["bob"] }]);
+  expect((await json("bob", "history", "r1")).latest.author).toMatchObject({ user: "ci", requestedBy: "alice" });
+  const folder = join(testFolder(), "backups");
+  await json("bob", "export", folder, "--running", "--git");
+  const commit = execFileSync("git", ["-C", folder, "log", "-1", "--format=%an: %B"], { encoding: "utf8" });
+  expect(commit).toMatch(/^alice: b1\n[^]*By alice via ci [^]*Approved by bob\./u);
 });

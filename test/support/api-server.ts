@@ -107,7 +107,7 @@ export interface TestApi {
 }
 
 export type TestApiOptions = Partial<
-  ServeOptions & Pick<ServerOptions, "approval"> & Pick<RequestContext, "transactionLimit">
+  ServeOptions & Pick<ServerOptions, "approval" | "timeZone"> & Pick<RequestContext, "transactionLimit">
 >;
 
 export async function openTestApi(options: TestApiOptions = {}): Promise<TestApi> {
@@ -116,9 +116,9 @@ export async function openTestApi(options: TestApiOptions = {}): Promise<TestApi
   const temporal = new PlayedTemporal();
   const log: string[] = [];
   const logger = createLogger({ name: "api", level: "debug", write: (line) => log.push(line) });
-  const { approval = { author: "may-approve" }, transactionLimit } = options;
+  const { approval = { author: "may-approve" }, transactionLimit, timeZone } = options;
   const context = requestContext(
-    { store, registry: createRegistry(), approval },
+    { store, registry: createRegistry(), approval, ...(timeZone && { timeZone }) },
     { temporal, tasks: new Tasks(logger), ...(transactionLimit && { transactionLimit }) },
   );
   const served = await serveApi({ context, logger, ...options });

@@ -1,6 +1,6 @@
 /** One row for each violation, and one for each result without a violation. */
 import type { ComplianceReport, DeviceResultView, ViolationView } from "../../../contract/api/compliance/views.ts";
-import { csv } from "../output/csv.ts";
+import { csv } from "../../../runtime/csv.ts";
 import { omittedText, originText } from "./wording.ts";
 
 const HEAD = [

@@ -1,4 +1,3 @@
-/** One printable page without scripts or external resources. */
 import type {
   ComplianceReport,
   DeviceResultView,
@@ -8,58 +7,24 @@ import type {
 import type { DeviceRead } from "../../../contract/api/queries/views.ts";
 import { waiverEnd } from "../../../services/documents/rules/rule-types.ts";
 import { timeText } from "../output/value-text.ts";
-import { type Html, html } from "./html.ts";
+import { type Html, html, page, row, table } from "../../../plan/text/html.ts";
 import * as words from "./wording.ts";
 import { approvalText } from "../../../contract/attribution.ts";
 
 type RuleReport = ComplianceReport["rules"][number];
 
-const HEAD = html`<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<style>
-body { font: 14px/1.45 system-ui, sans-serif; color: #1b1f24; background: #fff; max-width: 70rem; margin: 2rem auto; padding: 0 1rem; overflow-wrap: anywhere; }
-h2 { margin: 2rem 0 .4rem; border-bottom: 1px solid #888; break-after: avoid; }
-table { border-collapse: collapse; width: 100%; margin: .8rem 0; }
-caption { text-align: left; font-weight: 600; }
-th, td { border: 1px solid #bbb; padding: .3rem .5rem; text-align: left; vertical-align: top; }
-th { background: #f0f1f3; overflow-wrap: normal; }
-td:first-child { min-width: 6rem; }
-tr { break-inside: avoid; }
-td p { margin: 0; }
-dl { display: grid; grid-template-columns: max-content 1fr; gap: .1rem 1rem; }
-dt { font-weight: 600; }
-dd { margin: 0; }
-code { font: 12.5px ui-monospace, monospace; white-space: pre-wrap; }
-.verdict { font-size: 1.2rem; font-weight: 600; }
-.fail { color: #a40e26; font-weight: 600; }
-.unknown { color: #7a4b00; font-weight: 600; }
-.pass { color: #116329; }
-@media print { body { font-size: 10pt; max-width: none; margin: 0; } a { color: inherit; text-decoration: none; } }
-</style>`;
-
 export function reportHtml(report: ComplianceReport): string {
   const doubts = words.driftLines(report).concat(report.timeDoubt ?? []);
-  return html`<!doctype html>
-<html lang="en">
-<head>
-${HEAD}
-<title>Compliance report, ${report.reads ? "running configuration" : `revision ${String(report.revision)}`}</title>
-</head>
-<body>
-<main>
-<h1>Compliance report</h1>
+  const subject = report.reads ? "running configuration" : `revision ${String(report.revision)}`;
+  const content = html`<h1>Compliance report</h1>
 <p class="verdict">${words.verdictLine(report)}</p>
 <p>${words.scopeLine(report)}${report.reads ? "" : " Desired state is the configuration that Tenure holds for each device."}
 Each result is that of one rule on one device. Waivers were checked for expiry at ${timeText(report.time)}.</p>
 ${doubts.map((line) => html`<p class="unknown">${line}</p>`)}
 ${table("Summary", ["Rule", "Severity", "Fail", "Unknown", "Pass", "Not applicable", "Waived violations"], report.rules.map(summaryRow))}
 ${report.rules.map((each, index) => ruleSection(each, index, Date.parse(report.time)))}
-${table("Reads", ["Device", "Version", "Last read", "Error of a later read"], (report.reads ?? []).map(readRow))}
-</main>
-</body>
-</html>
-`.markup;
+${table("Reads", ["Device", "Version", "Last read", "Error of a later read"], (report.reads ?? []).map(readRow))}`;
+  return page(`Compliance report, ${subject}`, content);
 }
 
 function summaryRow({ rule, counts }: RuleReport, index: number): Html {
@@ -142,15 +107,4 @@ function violationRow(result: DeviceResultView, violation: ViolationView): Html 
     ...(waiver === undefined ? [] : [html`<p><em>${words.waiverText(waiver)}</em></p>`]),
   ];
   return row([result.device, html`${details}`, words.originText(violation, result), owners.join(", ") || "none"]);
-}
-
-function table(caption: string, head: readonly string[], rows: readonly Html[]): Html {
-  if (rows.length === 0) return html``;
-  return html`<table><caption>${caption}</caption>
-<thead><tr>${head.map((title) => html`<th scope="col">${title}</th>`)}</tr></thead>
-<tbody>${rows}</tbody></table>`;
-}
-
-function row(cells: readonly (Html | string | number)[]): Html {
-  return html`<tr>${cells.map((cell) => html`<td>${cell}</td>`)}</tr>\n`;
 }

@@ -9,12 +9,14 @@
  *
  * Each device has its own cursor, so one that is held back or not selected catches up later.
  */
-import type { RunningVersion } from "../../../contract/api/running/views.ts";
+import type { RunningVersion, VersionAuthor } from "../../../contract/api/running/views.ts";
 import { authorText, changeText } from "../../../contract/version-labels.ts";
 import { visibleText } from "../../../model/visible-text.ts";
 import type { NewCommit } from "./export-repository.ts";
 
 const ACCEPTED_BY = "Tenure-Guessed-Secrets-Accepted-By";
+/** Git looks for no trailers after such a line, unless it is indented. */
+const SCISSORS = /^. -+ >8 -+$/u;
 
 export interface Position {
   readonly version: number;
@@ -66,14 +68,12 @@ export class ExportLog {
   versionCommit(written: VersionFile): NewCommit {
     const { version, name } = written;
     const { author, time, since, source } = version;
-    const body = [
-      `By ${authorText(author)}.`,
+    const commit = this.#write(written, [
+      ...openingLines(name, version),
       since === undefined ? `Read at ${time} (${source}).` : `Changed between ${since} and ${time} (${source}).`,
       ...gapNotes(version, this.positions.get(version.device)),
-    ];
-    const subject = `${name}: version ${String(version.version)}, ${changeText(version)}`;
-    const commit = this.#write(written, [subject, "", ...body]);
-    return { ...commit, author: author.kind === "unknown" ? "unknown" : author.user, time: Date.parse(time) };
+    ]);
+    return { ...commit, author: personOf(author), time: Date.parse(time) };
   }
 
   /** The same version, in the file that the device has now. */
@@ -119,6 +119,29 @@ export class ExportLog {
     this.positions.set(device, position);
     if (position.file !== undefined) this.#owners.set(position.file, device);
   }
+}
+
+/** The subject, and who asked for the change and approved it. */
+function openingLines(name: string, version: RunningVersion): readonly string[] {
+  const { author, request } = version;
+  const summary = `${name}: version ${String(version.version)}, ${changeText(version)}`;
+  const byLine = `By ${authorText(author)}.`;
+  if (request === undefined) return [summary, "", byLine];
+  const { title, comment, approvers } = request;
+  const subject = author.kind === "plan" && author.undo ? `Undo: ${title}` : title;
+  return [
+    subject.replace(SCISSORS, " $&"),
+    "",
+    summary,
+    ...(comment === undefined ? [] : [`Ticket: ${comment}`]),
+    byLine,
+    ...(approvers.length === 0 ? [] : [`Approved by ${approvers.join(", ")}.`]),
+  ];
+}
+
+function personOf(author: VersionAuthor): string {
+  if (author.kind === "plan") return author.requestedBy ?? author.user;
+  return author.kind === "device" ? author.user : "unknown";
 }
 
 /** Why the difference from the commit before may hold more than this version's change. */

@@ -1,7 +1,7 @@
 import type { QueryPage, QueryRow } from "../../../contract/api/queries/views.ts";
 import { grouped } from "../../../model/grouped.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
-import { csv } from "../output/csv.ts";
+import { csv } from "../../../runtime/csv.ts";
 import { table } from "../output/table.ts";
 import { NO_KNOWN_MATCH, hasUnread, searchedText } from "../../../plan/text/search-text.ts";
 import { instantText, timeText } from "../output/value-text.ts";

@@ -13,7 +13,7 @@ import {
   reportUnread,
   savedOptions,
 } from "../offline/saved-devices.ts";
-import { csv } from "../output/csv.ts";
+import { csv } from "../../../runtime/csv.ts";
 import { table } from "../output/table.ts";
 import { shellWord } from "../services/discovery-text.ts";
 import type { Session } from "../session.ts";

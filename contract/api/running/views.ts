@@ -11,6 +11,7 @@ const versionAuthor = z
       kind: z.literal("plan"),
       plan: z.string(),
       user: z.string().describe("The author of the plan."),
+      requestedBy: z.string().optional().describe("The person who asked for the change, if that is not `user`."),
       undo: z.literal(true).optional().describe("The plan's change was undone."),
     }),
     z.object({
@@ -37,6 +38,10 @@ export const runningVersion = z
     since: z.string().optional().describe("When the version before was last read. The change was made in between."),
     source: readSource.describe("The purpose of that read."),
     author: versionAuthor,
+    request: z
+      .object({ title: z.string(), comment: z.string().optional(), approvers: strings })
+      .optional()
+      .describe("Of the plan that made it."),
     added: z.int().optional().describe("Lines, compared with the version before. Absent without one."),
     removed: z.int().optional(),
     missed: z.int().optional().describe("The number of reads since the version before that could not be recorded."),

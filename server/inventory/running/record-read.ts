@@ -12,6 +12,7 @@ import { readSection } from "../../base/stored/plan-document.ts";
 import type { ServerContext } from "../server-context.ts";
 import { compareContents } from "./compare-contents.ts";
 import type { ChangeSize } from "./version-change.ts";
+import { versionCredit } from "./version-credit.ts";
 import { wholeContent } from "./version-content.ts";
 import { lastReadOf, platformOf } from "./versions.ts";
 
@@ -83,7 +84,7 @@ async function addIfChanged(context: ServerContext, read: WholeRead, latest: Sto
     time,
     since: latest && (await lastReadOf(store, latest)),
     source,
-    author: await authorOf(context, read),
+    ...(await versionCredit(context, await authorOf(context, read))),
     ...size,
     ...(missed > 0 && { missed }),
     ...(await platformOf(store, record, facts)),

@@ -15,6 +15,7 @@ import { findPlan } from "../../delivery/plans/find-plan.ts";
 import { readHeader, readSection } from "../../base/stored/plan-document.ts";
 import { notFound } from "../../base/request-error.ts";
 import { shownTree } from "../../inventory/running/shown-tree.ts";
+import { creditedVersion } from "../../inventory/running/version-credit.ts";
 import { treeText } from "../../inventory/running/version-text.ts";
 import { runningState } from "../../inventory/running/versions.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
@@ -32,10 +33,10 @@ export async function exportedDevices(context: ServerContext): Promise<readonly 
 }
 
 /** One damaged history must not stop the backups of a whole network. */
-async function lastRead({ store }: ServerContext, record: DeviceRecord): Promise<Partial<ExportedDevice>> {
+async function lastRead(context: ServerContext, record: DeviceRecord): Promise<Partial<ExportedDevice>> {
   try {
-    const { latest, readAt, missed } = await runningState(store, record);
-    return { latest, readAt, missed };
+    const { latest, readAt, missed } = await runningState(context.store, record);
+    return { latest: latest && (await creditedVersion(context, latest)), readAt, missed };
   } catch (error) {
     if (isLostDocument(error)) return { damage: errorMessage(error) };
     throw error;

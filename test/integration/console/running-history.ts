@@ -35,8 +35,8 @@ async function addSwitch(name, config) {
 }
 
 /** By keyboard. */
-async function download() {
-  const [file] = await Promise.all([page.waitForEvent("download"), button("Download").press("Enter")]);
+async function download(name = "Download") {
+  const [file] = await Promise.all([page.waitForEvent("download"), button(name).press("Enter")]);
   return { name: file.suggestedFilename(), text: readFileSync(await file.path(), "utf8") };
 }
 
@@ -141,5 +141,22 @@ export function runningTests(world) {
     const lines = (await download()).text.split("\n");
     expect(lines.filter((line) => line.includes("circuit"))).toHaveLength(6700);
     expect(lines.length).toBeGreaterThan(20_000);
+  });
+
+  test("the change report downloads as HTML and CSV, and a wrong time is explained", async () => {
+    const { edit } = await addSwitch("reported1", "vlan 10\n name users\n");
+    await edit("name users", "name guests");
+    await page.goto("revisions");
+    const name = "Download change report";
+    expect(await download(name)).toEqual({ name: "changes.html", text: expect.stringContaining("<td>reported1</td>") });
+    await field("Format").selectOption("csv");
+    expect(await download(name)).toEqual({
+      name: "changes.csv",
+      text: expect.stringMatching(/,reported1,.*,out-of-band,/u),
+    });
+    await expectLayout("change report");
+    await field("Since").fill("soon");
+    await button(name).press("Enter");
+    await expectText(page.getByRole("alert"), "soon is not a time");
   });
 }

@@ -1,0 +1,35 @@
+/** The words that the forms of the change report share. */
+import { timestampText } from "../../plan/text/time-text.ts";
+import { type ChangeReport, REPORT_OUTCOMES, type ReportOutcome, type ReportRow } from "./change-report.ts";
+
+export function timeIn(zone: string, time: string): string {
+  return timestampText(Date.parse(time), zone);
+}
+
+export function outcomeText(outcome: ReportOutcome): string {
+  return outcome.replaceAll("-", " ");
+}
+
+export function authorText({ author = "unknown", agent }: Pick<ReportRow, "author" | "agent">): string {
+  return agent === undefined ? author : `${author} (agent ${agent})`;
+}
+
+/** Such as `From 2030-01-01 00:00:00Z until 2030-02-01 00:00:00Z on site=ams: 12 applied, 1 out of band.` */
+export function summaryLine({ since, until, selector, rows }: ChangeReport, zone: string): string {
+  const counts = REPORT_OUTCOMES.flatMap((outcome) => {
+    const { length } = rows.filter((row) => row.outcome === outcome);
+    return length === 0 ? [] : `${String(length)} ${outcomeText(outcome)}`;
+  });
+  const scope = selector === undefined ? "" : ` on ${selector}`;
+  return `From ${timeIn(zone, since)} until ${timeIn(zone, until)}${scope}: ${counts.join(", ") || "no changes found"}.`;
+}
+
+export function readLines({ oldestRead }: ChangeReport, zone: string): readonly string[] {
+  if (oldestRead === undefined) return [];
+  const oldest = `${oldestRead.device}, ${timeIn(zone, oldestRead.time)}`;
+  return [`Out-of-band changes are known up to each device's last read (oldest: ${oldest}).`];
+}
+
+export function gapLines({ gaps }: ChangeReport): readonly string[] {
+  return gaps.map(({ message }) => `Incomplete: ${message}`);
+}
