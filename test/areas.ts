@@ -297,6 +297,8 @@ export const AREAS: readonly Area[] = [
     ],
     tests: [
       ...tests("pipeline", "credentials device-test export inventory literal-secrets next-credentials running-history"),
+      ...tests("pipeline", "equal-devices"),
+      ...tests("peers", "vault"),
       ...tests("integration/activities", "contact-device rotate-key running-versions unchanged-devices"),
       ...tests("integration/api", "api-devices"),
       ...tests("integration/pipeline", "pipeline-drift-watch pipeline-key-rotation pipeline-secrets"),
@@ -342,7 +344,7 @@ export const AREAS: readonly Area[] = [
       ...tests("integration/identity", "*"),
       ...tests("integration/api", "api-internal api-temporal-client"),
       ...tests("integration/pipeline", "pipeline-outside-clients"),
-      ...tests("pipeline", "mcp"),
+      ...tests("pipeline", "mcp notifications"),
       ...tests("peers", "generated-clients"),
       ...tests("compat", "released-clis"),
     ],

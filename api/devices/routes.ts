@@ -8,6 +8,7 @@ import {
 import { recordingOf } from "../../server/operations/devices/recording.ts";
 import { deviceDetail } from "../../server/operations/devices/device-detail.ts";
 import { planDeviceTest } from "../../server/operations/devices/device-test.ts";
+import { testGroups } from "../../server/operations/devices/test-groups.ts";
 import { deviceViews } from "../../server/inventory/devices/device-views.ts";
 import { listDevices } from "../../server/inventory/devices/find-device.ts";
 import { loadInventory } from "../../server/operations/devices/load-inventory.ts";
@@ -73,6 +74,7 @@ export function addDeviceRoutes(app: FastifyInstance, context: RequestContext, w
   route(app, "POST /v1/devices/:device/test", ({ params, body, actor }) =>
     planDeviceTest(context, params.device, body, actor),
   );
+  route(app, "GET /v1/device-tests", async ({ query }) => testGroups(store, await listDevices(store, query)));
   route(app, "GET /v1/plans/:plan/recording", ({ params }) => recordingOf(context, params.plan));
 
   route(app, "POST /v1/probes", ({ body, actor }) => probeDevice(context, body, actor), upload);

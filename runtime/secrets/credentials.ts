@@ -109,7 +109,8 @@ async function lookUp(reference: string, environment: NodeJS.ProcessEnv): Promis
       );
     }
     case "command": {
-      const { stdout } = await promisify(execFile)(rest, [], { timeout: COMMAND_TIMEOUT_MS }).catch(() => {
+      const options = { timeout: COMMAND_TIMEOUT_MS, env: environment };
+      const { stdout } = await promisify(execFile)(rest, [], options).catch(() => {
         throw new CredentialsError(reference, "the command failed", { retryable: true });
       });
       return parseJson(reference, stdout);

@@ -20,6 +20,12 @@ const TASKS = {
   "lost-workflows": { job: "check that a plan has its workflow", everyMs: 30_000, retryMs: [30_000, 60_000] },
   calendars: { job: "tell a plan that it may start", everyMs: 1000, restFactor: 20, retryMs: [2000, 60_000] },
   procedures: { job: "report a halted procedure", everyMs: 1000, restFactor: 20, retryMs: [2000, 60_000] },
+  "needed-people": {
+    job: "report a change that needs a person",
+    everyMs: 500,
+    restFactor: 10,
+    retryMs: [2000, 60_000],
+  },
   compliance: { job: "check compliance", everyMs: 2000, restFactor: 4, retryMs: [60_000, 60_000] },
   "drift-checks": { job: "start drift checks", everyMs: 1000, retryMs: [2000, 10_000] },
   origins: { job: "compare origins with their commits", everyMs: 1000, restFactor: 20, retryMs: [2000, 60_000] },

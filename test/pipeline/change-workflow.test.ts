@@ -3,12 +3,16 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { workflowId } from "../../contract/workflows.ts";
 import { withClient } from "../../runtime/temporal/with-client.ts";
 import { eventually } from "../support/eventually.ts";
+import { startReceiver } from "../support/identity/webhook-receiver.ts";
 import { mtuOn, startSite } from "../support/pipeline-site.ts";
 import { CONFIRM, ETH0, UNDRAIN, drain, procedureLab } from "../support/procedure-lab.ts";
 
-let site, lab;
+let site, lab, receiver;
 beforeAll(async () => {
-  site = await startSite({ engine: "temporal" });
+  receiver = await startReceiver();
+  const webhooks = [{ ...receiver.settings, events: ["plan.spoiled"] }];
+  site = await startSite({ engine: "temporal", config: { webhooks } });
+  site.atEnd(receiver.stop);
   lab = procedureLab(site);
 });
 afterAll(() => site.stop());
@@ -87,6 +91,10 @@ test("a change whose workflows are terminated does not start, and needs attentio
     plan: plan.plan,
     message: expect.stringContaining("plan refresh"),
   });
+  const { event } = await eventually("the event", () =>
+    receiver.requests.find((each) => each.event.data.plan === plan.plan),
+  );
+  expect(event.data).toMatchObject({ status: "needs-attention", cause: expect.stringContaining("plan refresh") });
 });
 
 test("after Temporal has lost its data, approved plans go on waiting and the others are reported", async () => {

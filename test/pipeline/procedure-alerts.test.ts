@@ -55,7 +55,7 @@ test("a stopped procedure reports its drain once for each halt, until it goes ba
   expect(await events(stopped, 1)).toMatchObject([
     {
       type: "procedure.unreverted",
-      text: `Procedure ${plan} has stopped, and a temporary change is not reverted on stop.`,
+      text: expect.stringContaining("'s procedure has stopped, and a temporary change is not reverted on stop: "),
       data: { reason: "stopped", devices: "stop" },
     },
   ]);
@@ -77,7 +77,7 @@ test("a wait for a confirmation is an event, and an alert once the approval has 
   const created = await lab.create({ steps: [drain("late"), CONFIRM, UNDRAIN] });
   await site.api.post(`/plans/${created.plan}/approve`, { digest: created.digest, until: "+1h" });
   const [waiting] = await events(created, 1);
-  expect(waiting.text).toBe(`Procedure ${created.plan} waits for a confirmation at step 2.`);
+  expect(waiting.text).toContain("'s procedure waits for a confirmation at step 2: ");
   expect(await unreverted("late")).toBeUndefined();
   await site.moveTo("2030-01-02T14:00Z");
   expect(await unreverted("late")).toMatchObject([{ reason: "confirmation" }]);

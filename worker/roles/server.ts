@@ -9,6 +9,8 @@ import {
 import type { ServerOptions } from "../../server/inventory/server-context.ts";
 import { serveApi } from "../../api/serve-api.ts";
 import { startWebhooks } from "../../server/integrations/webhooks/start-webhooks.ts";
+import { readPlanNews } from "../../server/integrations/webhooks/plan-news.ts";
+import { watchNeeds } from "../../server/integrations/webhooks/watch-needs.ts";
 import { LossService } from "../../server/delivery/losses/loss-service.ts";
 import { ComplianceChecks } from "../../server/intent/compliance/compliance-checks.ts";
 import { addComplianceMetrics } from "../../server/intent/compliance/compliance-metrics.ts";
@@ -110,8 +112,9 @@ export async function startServer(
   closers.push(signalChanges(server));
   closers.push(watchCalendars(server));
   closers.push(watchProcedures(server));
-  const webhooks = await startWebhooks(config.webhooks, server);
+  const webhooks = await startWebhooks(config.webhooks, { ...server, readNews: (each) => readPlanNews(server, each) });
   closers.push(webhooks.close);
+  closers.push(await watchNeeds(server, webhooks));
   const compliance = new ComplianceChecks(server);
   addComplianceMetrics(monitor.metrics, graph.store, compliance);
   closers.push(watchCompliance({ store: graph.store, checks: compliance, tasks }));

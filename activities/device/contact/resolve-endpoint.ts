@@ -16,9 +16,9 @@ export function resolveEndpoint(device: DeviceReference, read: ReadDocument): Pr
   return device.tls === undefined ? sshLogin(device) : tlsLogin(device, device.tls, read);
 }
 
-async function sshLogin({ host, port, hostKey, credentials, ssh = {} }: DeviceReference): Promise<Login> {
+async function sshLogin({ name, host, port, hostKey, credentials, ssh = {} }: DeviceReference): Promise<Login> {
   return {
-    credentials: await resolveCredentials(credentials),
+    credentials: await resolveCredentials(credentials, environmentFor(name)),
     endpoint: {
       kind: "ssh",
       host,
@@ -36,9 +36,15 @@ async function jumpHost({ host, port, credentials, hostKey, hostKeyType }: JumpH
   return {
     host,
     port,
-    credentials: await resolveCredentials(credentials),
+    // With the device's name, a command could give the device's password to the jump host.
+    credentials: await resolveCredentials(credentials, environmentFor(host)),
     hostKey: hostKeyCheck(hostKey, hostKeyType),
   };
+}
+
+/** One command can thus serve devices with different passwords. */
+function environmentFor(name: string): NodeJS.ProcessEnv {
+  return { ...process.env, TENURE_DEVICE: name };
 }
 
 function hostKeyCheck(policy: HostKeyPolicy, type: string | undefined): HostKeyCheck {
@@ -55,7 +61,8 @@ async function tlsLogin(device: DeviceReference, tls: TlsReference, read: ReadDo
   const { mode = "verify", serverName, pin } = tls;
   const ca = tls.authority === undefined ? undefined : await read(tls.authority);
   const certificate = tls.certificate === undefined ? undefined : await read(tls.certificate);
-  const { client, ...credentials } = await resolveTlsCredentials(device.credentials, certificate);
+  const environment = environmentFor(device.name);
+  const { client, ...credentials } = await resolveTlsCredentials(device.credentials, certificate, environment);
   return {
     credentials,
     endpoint: { kind: "tls", host: device.host, port: device.port, mode, ca, serverName, pin, client },

@@ -1,14 +1,17 @@
 /** `tenure device test`. */
 import { writeFile } from "node:fs/promises";
 import { type Command, InvalidArgumentError } from "commander";
+import type { PlanDetail } from "../../../contract/api/plans/views.ts";
+import { isSelector } from "../../../model/device-selector.ts";
 import { TIMER_SECONDS } from "../../../plan/device-test/terms.ts";
 import { CliError, usageError } from "../../cli-error.ts";
-import type { ExitCode } from "../exit-code.ts";
+import { ExitCode } from "../exit-code.ts";
 import { followPlan } from "../plans/follow-plan.ts";
 import { presentPlan } from "../plans/new-plan.ts";
-import type { Session } from "../session.ts";
+import { type Session, reportError } from "../session.ts";
 import { type CliRun, type CommandCall, addCommand, argument, option } from "../command.ts";
 import { waitForPlan } from "../wait.ts";
+import { coverageText, groupText, selectTests } from "./test-selection.ts";
 
 interface TestFlags
   extends Partial<Record<"path" | "value" | "port" | "skip" | "comment" | "plan" | "record", string>> {
@@ -18,11 +21,12 @@ interface TestFlags
 
 export function addDeviceTest(device: Command, cli: CliRun): void {
   addCommand<TestFlags>(device, cli, {
-    usage: "test <name>",
+    usage: "test <devices...>",
     summary:
-      "Plan a test of commit, rollback, confirm and save on a lab device. It changes one leaf or a spare port, and restores it.",
+      "Plan a test of commit, rollback, confirm and save on a lab device. It changes one leaf or a spare port, and restores it. With a selector, it tests one device of each model and release that no test covers yet.",
     examples: [
       "tenure device test r1 --apply",
+      "tenure device test role=access",
       "tenure device test r1 --path '/interfaces/interface[name=eth1]/description' --timer 20",
       "tenure device test sw1 --port Gi1/0/8 --apply --record sw1-recording.json",
       "tenure device test r1 --plan p-abcdefgh --record r1-recording.json",
@@ -49,7 +53,7 @@ export function addDeviceTest(device: Command, cli: CliRun): void {
       ]),
       option("--record <file>", "with --apply or --plan: write a redacted recording or shell transcript"),
     ],
-    run: testDevice,
+    run: testDevices,
   });
 }
 
@@ -59,20 +63,54 @@ function timerSeconds(text: string): number {
   throw new InvalidArgumentError(`Expected seconds from ${least} to ${most}.`);
 }
 
-async function testDevice({ session, args, options }: CommandCall<TestFlags>): Promise<ExitCode> {
+async function testDevices({ session, args, options }: CommandCall<TestFlags>): Promise<ExitCode> {
   const name = argument(args, 0);
-  const { path, value, port, skip, timer, comment, apply, record } = options;
+  if (args.length === 1 && !isSelector(name)) return testDevice(session, name, options);
+  if ((options.plan ?? options.record) !== undefined) throw usageError("--plan and --record need one device");
+  const { tested, groups } = await selectTests(session, args);
+  for (const group of groups) session.remark(groupText(group));
+  if (tested.length === 0) session.remark(groups.length === 0 ? "These devices are read-only." : "No test is needed.");
+  const plans: PlanDetail[] = [];
+  const codes: ExitCode[] = [];
+  for (const device of tested) {
+    try {
+      const plan = await planTest(session, device, options);
+      plans.push(plan);
+      if (session.form === "text") codes.push(await presentPlan(session, plan, options));
+    } catch (error) {
+      // One device that cannot be tested does not stop the other groups.
+      if (!(error instanceof CliError)) throw error;
+      codes.push(reportError(error, session.terminal, session.form, { device }));
+    }
+  }
+  if (session.form !== "text") session.result({ groups, plans }, () => []);
+  return codes.find((code) => code !== ExitCode.ok) ?? ExitCode.ok;
+}
+
+async function testDevice(session: Session, name: string, options: TestFlags): Promise<ExitCode> {
+  const { apply, record } = options;
   if (options.plan !== undefined) {
     await requireTestOf(session, options.plan, name);
     return recorded(session, { plan: options.plan, file: record }, await followPlan(session, options.plan));
   }
   if (record !== undefined && apply !== true)
     throw usageError(`--record needs --apply, or after the test: tenure device test ${name} --plan PLAN --record FILE`);
+  const plan = await planTest(session, name, options);
+  const coverage = coverageText(name, await session.api.call("GET /v1/device-tests", { query: {} }));
+  if (coverage !== undefined) session.remark(coverage);
+  const code = await presentPlan(session, plan, options);
+  return recorded(session, { plan: plan.plan, file: record }, code);
+}
+
+async function planTest(
+  session: Session,
+  name: string,
+  options: TestFlags,
+): Promise<PlanDetail & { readonly submission: string }> {
+  const { path, value, port, skip, timer, comment } = options;
   const body = { path, value, port, skip: skip?.split(","), timerSeconds: timer, comment };
   const { submission } = await session.api.call("POST /v1/devices/:device/test", { params: { device: name }, body });
-  const plan = await waitForPlan(session, submission);
-  const code = await presentPlan(session, { submission, ...plan }, options);
-  return recorded(session, { plan: plan.plan, file: record }, code);
+  return { submission, ...(await waitForPlan(session, submission)) };
 }
 
 async function requireTestOf(session: Session, plan: string, name: string): Promise<void> {

@@ -44,6 +44,7 @@ export function deviceText(detail: DeviceDetail): string {
     ["modules", detail.discovery?.modules.toString()],
     ["module set", detail.moduleSet ?? "none yet"],
     ...writeFacts(detail),
+    ["test", testText(detail)],
     ["state", detail.state],
     ["sync", syncText(detail.sync)],
     ...runningFacts(detail),
@@ -56,6 +57,10 @@ export function deviceText(detail: DeviceDetail): string {
     linesText([...facts, ...warnings, ...discoveryLines(detail.discovery), ...scope]) +
     conditionsText(detail.conditions)
   );
+}
+
+function testText({ name, coveredBy }: DeviceDetail): string | undefined {
+  return coveredBy === name ? "passed" : coveredBy && `covered by the test of ${coveredBy}`;
 }
 
 function runningFacts({ name, running, conditions }: DeviceDetail): readonly Fact[] {

@@ -27,7 +27,7 @@ export function addWebhook(program: Command, cli: CliRun): void {
 
   addCommand(webhook, cli, {
     usage: "test <name>",
-    summary: "Send a signed test event, once.",
+    summary: "Send a test event, once.",
     examples: ["tenure webhook test chat"],
     run: async ({ session, args }) => {
       const view = await session.api.call("POST /v1/webhooks/:name/test", { params: { name: argument(args, 0) } });

@@ -73,6 +73,12 @@ export const deviceRoutes = {
     status: 202,
     reply: startedSubmission,
   },
+  "GET /v1/device-tests": {
+    role: "viewer",
+    summary: "Group devices by the test that covers them, or would",
+    query: requests.selectorQuery,
+    reply: z.array(views.testGroup),
+  },
   "GET /v1/plans/:plan/recording": {
     role: "viewer",
     summary: "Get the redacted recording of a device test",

@@ -213,9 +213,21 @@ export const deviceDetail = deviceView
     openPlans: strings,
     running: runningState.optional().describe("Absent if the device's running history is damaged."),
     warnings: strings.optional().describe("Risks of every change to this device."),
+    coveredBy: optionalText.describe("The device whose passed test covers this one: itself, or an equal."),
   })
   .meta({ id: "DeviceDetail" });
 export type DeviceDetail = Output<typeof deviceDetail>;
+
+export const testGroup = z
+  .object({
+    devices: strings,
+    state: z.enum(["covered", "untested", "failed"]),
+    device: z.string().describe("The device whose test covers them, or the best one to test."),
+    model: optionalText.describe("Of untested devices. Absent if their model or release is unknown."),
+    release: optionalText,
+  })
+  .meta({ id: "TestGroup" });
+export type TestGroup = Output<typeof testGroup>;
 
 export const startedDevice = startedRun.extend({ device: z.string(), name: z.string() }).meta({ id: "StartedDevice" });
 export type StartedDevice = Output<typeof startedDevice>;

@@ -20,10 +20,12 @@ export type WebhookEventType = (typeof WEBHOOK_EVENTS)[number];
 export interface WebhookEvent {
   readonly type: WebhookEventType | "test";
   readonly timestamp: string;
-  /** One line for chat tools. */
+  /** One line for chat tools, without markup. The fields of `data` are not escaped. */
   readonly text: string;
   readonly data: Readonly<
     Partial<Record<"plan" | "state" | "digest" | "author" | "device" | "reason" | "url", string | undefined>> &
+      Partial<Record<"change" | "status" | "title" | "comment" | "cause", string | undefined>> &
+      Partial<Record<"requestedBy" | "deviceCount", string | undefined>> &
       Partial<Record<"version" | "since" | "added" | "removed" | "authorKind", string | undefined>> &
       Partial<Record<"rule" | "severity" | "count" | "devices" | "revision", string | undefined>> &
       Partial<

@@ -5,6 +5,7 @@ import { errorMessage } from "../../../runtime/error-message.ts";
 import { connectionProblem, proxiedFetch } from "../../../runtime/http/proxied-fetch.ts";
 import { retryAfterMs } from "../../../runtime/http/retry-after.ts";
 import { resolveSecret } from "../../../runtime/secrets/secret-reference.ts";
+import { chatMessage } from "./chat-message.ts";
 import type { WebhookSettings } from "./settings.ts";
 
 export interface WebhookMessage {
@@ -28,19 +29,15 @@ const MAX_RETRY_AFTER_MS = 3_600_000;
 const FINAL_STATUSES: readonly number[] = [413, 422];
 
 export async function sendWebhook(
-  { url, secret }: WebhookSettings,
+  { url, secret, format }: WebhookSettings,
   { id, event }: WebhookMessage,
   stop: AbortSignal,
 ): Promise<DeliveryFailure | undefined> {
   const timeout = AbortSignal.timeout(TIMEOUT_MS);
   try {
-    const [body, now] = [JSON.stringify(event), new Date()];
-    const headers = {
-      "content-type": "application/json",
-      "webhook-id": id,
-      "webhook-timestamp": String(Math.floor(now.getTime() / 1000)),
-      "webhook-signature": (await signerOf(secret)).sign(id, now, body),
-    };
+    const body = JSON.stringify(format === undefined ? event : chatMessage(format, event));
+    const signature = secret === undefined ? {} : signatureHeaders(await signerOf(secret), id, body);
+    const headers = { "content-type": "application/json", ...signature };
     const response = await proxiedFetch(url, {
       method: "POST",
       headers,
@@ -60,6 +57,15 @@ export async function sendWebhook(
     if (timeout.aborted) return { reason: `no response within ${TIMEOUT_MS / 1000} s`, isFinal: false };
     return { reason: error instanceof TypeError ? connectionProblem(url, error) : errorMessage(error), isFinal: false };
   }
+}
+
+function signatureHeaders(signer: Webhook, id: string, body: string): Record<string, string> {
+  const now = new Date();
+  return {
+    "webhook-id": id,
+    "webhook-timestamp": String(Math.floor(now.getTime() / 1000)),
+    "webhook-signature": signer.sign(id, now, body),
+  };
 }
 
 export async function signerOf(reference: string): Promise<Webhook> {

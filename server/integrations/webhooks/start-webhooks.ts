@@ -17,14 +17,15 @@ interface WebhookOptions {
   readonly store: GraphStore;
   readonly tasks: Tasks;
   readonly publicUrl?: string | undefined;
+  readonly readNews?: QueueContext["readNews"];
 }
 
 /** Runs one delivery loop for each webhook. Rejects if a secret is unusable. */
 export async function startWebhooks(
   webhooks: readonly WebhookSettings[],
-  { store, tasks, publicUrl }: WebhookOptions,
+  { store, tasks, publicUrl, readNews }: WebhookOptions,
 ): Promise<RunningWebhooks> {
-  for (const { secret } of webhooks) await signerOf(secret);
+  for (const { secret } of webhooks) if (secret !== undefined) await signerOf(secret);
   const positions = await openPositions(store);
   const disabled = await openDisabled(store, webhooks);
   // The end of the audit log is known only once the graph is open.
@@ -32,7 +33,7 @@ export async function startWebhooks(
   if (store.graph.isAvailable()) await positioned;
   else positioned.catch(() => undefined);
   const stopping = new AbortController();
-  const context = { audit: store.audit, positions, disabled, positioned, publicUrl, stop: stopping.signal };
+  const context = { audit: store.audit, positions, disabled, positioned, publicUrl, readNews, stop: stopping.signal };
   const queues = webhooks.map((settings) => new WebhookQueue(settings, context));
   const loops = queues.map((queue) => tasks.start("webhook", () => queue.deliverPending(), queue.settings.name));
   return {

@@ -1,95 +1,68 @@
 import type { AuditEntry } from "../../../contract/api/identity/views.ts";
 import type { WebhookEvent } from "../../../contract/api/system/webhooks.ts";
+import { inertText } from "./inert-text.ts";
+import { type Announcement, planAnnouncement } from "./plan-event.ts";
+import type { PlanNews } from "./plan-news.ts";
 
-/** Events carry no comments, device messages or configuration, because receivers such as chat rooms have many readers. */
-export function webhookEvent(entry: AuditEntry, publicUrl: string | undefined): WebhookEvent | undefined {
-  const { action, result, record, subject = "", detail = "", time: timestamp } = entry;
-  if (entry.violations !== undefined) return violationEvent(entry, entry.violations, publicUrl);
-  if (entry.origin !== undefined) return originEvent(entry, entry.origin, publicUrl);
-  if (entry.version !== undefined) return changeEvent(entry, entry.version, publicUrl);
-  if (record === undefined) return undefined;
-  const event = (type: WebhookEvent["type"], sentence: string, data: WebhookEvent["data"]): WebhookEvent => {
-    const url = publicUrl && `${publicUrl}/console/${type === "device.drift" ? "devices" : "plans"}/${subject}`;
-    return { type, timestamp, text: url === undefined ? sentence : `${sentence} ${url}`, data: { ...data, url } };
-  };
-  const plan = { plan: subject, state: action.replace("plan.", "") };
-  switch (action) {
-    case "device.drift":
-      return event(action, `${subject} differs from its desired configuration.`, { device: subject });
-    case "plan.waiting":
-      return event(action, `Plan ${subject} is waiting for approval.`, {
-        ...plan,
-        digest: entry.digest,
-        author: entry.actor,
-      });
-    case "plan.applied":
-      return event(action, `Plan ${subject} was applied.`, plan);
-    case "plan.spoiled":
-      return event(action, `The approved change of plan ${subject} cannot be applied as approved.`, plan);
-    case "plan.overdue":
-      return event(action, `The approval of plan ${subject} expired before each device had its change.`, plan);
-    case "procedure.waiting":
-      return event(action, `Procedure ${subject} ${detail}.`, { plan: subject });
-    case "procedure.unreverted":
-      return event(action, `Procedure ${subject} ${detail}.`, {
-        plan: subject,
-        reason: entry.code,
-        devices: entry.devices,
-      });
-    case "plan.missed":
-      return event("plan.failed", `Plan ${subject} missed the maintenance window of its pull request.`, {
-        plan: subject,
-        state: "waiting",
-        reason: "window-missed",
-      });
-    default:
-      if (entry.code === "window-missed")
-        return event("plan.failed", `Plan ${subject} missed its maintenance window: ${plan.state}.`, {
-          ...plan,
-          reason: entry.code,
-        });
-      return result === "failed"
-        ? event("plan.failed", `Plan ${subject} did not succeed: ${plan.state}.`, plan)
-        : undefined;
-  }
+/** `news` is about the plan in the entry's subject. */
+export function webhookEvent(
+  entry: AuditEntry,
+  publicUrl: string | undefined,
+  news?: PlanNews,
+): WebhookEvent | undefined {
+  const announcement = announcementOf(entry, news);
+  if (announcement === undefined) return undefined;
+  const { type, sentence, page, command, data } = announcement;
+  const url = publicUrl && `${publicUrl}/console/${page}`;
+  const next = url ?? (command && `Run: ${command}`);
+  const line = `${inertText(sentence).replace(/\.$/u, "")}.`;
+  return { type, timestamp: entry.time, text: next === undefined ? line : `${line} ${next}`, data: { ...data, url } };
 }
 
-function changeEvent(
-  { detail = "", time: timestamp }: AuditEntry,
+function announcementOf(entry: AuditEntry, news: PlanNews | undefined): Announcement | undefined {
+  if (entry.violations !== undefined) return newViolations(entry, entry.violations);
+  if (entry.origin !== undefined) return changedOrigin(entry, entry.origin);
+  if (entry.version !== undefined) return newVersion(entry, entry.version);
+  if (entry.action === "device.drift" && entry.record !== undefined) return newDrift(entry);
+  return planAnnouncement(entry, news);
+}
+
+function newDrift({ subject: device = "" }: AuditEntry): Announcement {
+  const sentence = `${device} differs from its desired configuration`;
+  const command = `tenure drift ${device}`;
+  return { type: "device.drift", sentence, page: `devices/${device}`, command, data: { device } };
+}
+
+function newVersion(
+  { detail = "" }: AuditEntry,
   { name: device, version, since, author, added, removed }: NonNullable<AuditEntry["version"]>,
-  publicUrl: string | undefined,
-): WebhookEvent {
-  const url = publicUrl && `${publicUrl}/console/devices/${device}`;
-  const text = `Running configuration of ${device}: ${detail}.${url === undefined ? "" : ` ${url}`}`;
+): Announcement {
+  const sentence = `Running configuration of ${device}: ${detail}`;
   const who = {
     authorKind: author.kind,
     author: author.kind === "unknown" ? undefined : author.user,
     plan: author.kind === "plan" ? author.plan : undefined,
   };
   const size = { added: added?.toString(), removed: removed?.toString() };
-  const data = { device, version: String(version), since, ...who, ...size, url };
-  return { type: "device.changed", timestamp, text, data };
+  const data = { device, version: String(version), since, ...who, ...size };
+  return { type: "device.changed", sentence, page: `devices/${device}`, data };
 }
 
-function violationEvent(
-  { subject: rule = "", detail = "", time: timestamp }: AuditEntry,
+function newViolations(
+  { subject: rule = "", detail = "" }: AuditEntry,
   { severity, count, devices, revision }: NonNullable<AuditEntry["violations"]>,
-  publicUrl: string | undefined,
-): WebhookEvent {
-  const url = publicUrl && `${publicUrl}/console/compliance`;
-  const text = `Compliance rule ${rule} (${severity}): ${detail}.${url === undefined ? "" : ` ${url}`}`;
-  const data = { rule, severity, count: String(count), devices, revision: String(revision), url };
-  return { type: "compliance.violation", timestamp, text, data };
+): Announcement {
+  const sentence = `Compliance rule ${rule} (${severity}): ${detail}`;
+  const data = { rule, severity, count: String(count), devices, revision: String(revision) };
+  return { type: "compliance.violation", sentence, page: "compliance", data };
 }
 
-function originEvent(
-  { subject: origin = "", detail = "", time: timestamp }: AuditEntry,
+function changedOrigin(
+  { subject: origin = "", detail = "" }: AuditEntry,
   { state, commit, unapplied, unappliedCount, services, serviceCount, definitions }: NonNullable<AuditEntry["origin"]>,
-  publicUrl: string | undefined,
-): WebhookEvent {
-  const url = publicUrl && `${publicUrl}/console/`;
-  const text = `Origin ${origin}: ${detail}.${url === undefined ? "" : ` ${url}`}`;
+): Announcement {
   const lists = { unapplied: unapplied.join(" "), services: services.join(" "), definitions: definitions.join(" ") };
   const counts = { unappliedCount: String(unappliedCount), serviceCount: String(serviceCount) };
-  return { type: "origin.changed", timestamp, text, data: { origin, state, commit, ...lists, ...counts, url } };
+  const data = { origin, state, commit, ...lists, ...counts };
+  return { type: "origin.changed", sentence: `Origin ${origin}: ${detail}`, page: "", data };
 }

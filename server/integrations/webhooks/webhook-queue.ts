@@ -4,6 +4,8 @@ import type { AuditEntry } from "../../../contract/api/identity/views.ts";
 import type { WebhookView } from "../../../contract/api/system/webhooks.ts";
 import type { AuditLog } from "../../../graph/audit/audit-log.ts";
 import type { FoldedLog } from "../../../graph/disk/folded-log.ts";
+import { isForPeople, planEventType } from "./plan-event.ts";
+import type { PlanNews } from "./plan-news.ts";
 import { type WebhookMessage, sendWebhook } from "./send-webhook.ts";
 import type { WebhookSettings } from "./settings.ts";
 import { webhookEvent } from "./webhook-event.ts";
@@ -21,6 +23,7 @@ export interface QueueContext {
   /** Resolves when `positions` has an entry for each webhook. */
   readonly positioned?: Promise<void>;
   readonly publicUrl: string | undefined;
+  readonly readNews?: ((entry: AuditEntry) => Promise<PlanNews | undefined>) | undefined;
   readonly stop: AbortSignal;
 }
 
@@ -67,9 +70,10 @@ export class WebhookQueue {
     await positioned;
     if (this.#disabledSince !== undefined) return;
     for (const entry of await audit.after(this.#position)) {
-      const message = this.#messageOf(entry);
+      if (Date.now() < this.#notBefore) return;
+      const message = await this.#messageOf(entry);
       if (message !== undefined) {
-        if (Date.now() < this.#notBefore || !(await this.#deliver(message))) return;
+        if (!(await this.#deliver(message))) return;
         await positions.record((all) => ({ positions: { ...all, [this.settings.name]: entry.id } }));
       }
       this.#handled = entry.id;
@@ -81,7 +85,7 @@ export class WebhookQueue {
     let pending = 0;
     for await (const entry of this.#context.audit.before()) {
       if (entry.id <= this.#position) break;
-      if (this.#messageOf(entry) !== undefined) pending += 1;
+      if ((await this.#messageOf(entry)) !== undefined) pending += 1;
     }
     const { name, url, events } = this.settings;
     const disabledSince = this.#disabledSince;
@@ -90,9 +94,14 @@ export class WebhookQueue {
     return { name, origin: new URL(url).origin, events, pending, error, disabledSince, retryAt };
   }
 
-  #messageOf(entry: AuditEntry): WebhookMessage | undefined {
-    const event = webhookEvent(entry, this.#context.publicUrl);
-    if (event === undefined || !this.settings.events.some((type) => type === event.type)) return undefined;
+  async #messageOf(entry: AuditEntry): Promise<WebhookMessage | undefined> {
+    const { events, format } = this.settings;
+    const { publicUrl, readNews } = this.#context;
+    const isWanted = (type: string | undefined): boolean => events.some((each) => each === type);
+    const news = isWanted(planEventType(entry)) ? await readNews?.(entry) : undefined;
+    const event = webhookEvent(entry, publicUrl, news);
+    if (event === undefined || !isWanted(event.type)) return undefined;
+    if (format !== undefined && news !== undefined && !isForPeople(event.type, news)) return undefined;
     // Audit ids alone are used again after a restore.
     return { id: `evt_${entry.id}_${Date.parse(entry.time)}`, event };
   }

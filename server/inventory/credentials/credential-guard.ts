@@ -8,7 +8,10 @@ import { type CredentialState, UNTRIED, afterChange, isSuspended } from "./crede
 import { LoginQueue } from "./login-queue.ts";
 
 /** Where a worker finds a credential. */
-export type CredentialSource = Pick<LoginAttempt, "reference" | "site" | "use">;
+export interface CredentialSource extends Pick<LoginAttempt, "reference" | "site" | "use"> {
+  /** Set for a command that prints another secret for each device. */
+  readonly device?: string | undefined;
+}
 
 /** A stored format. */
 export interface CredentialRecord {
@@ -29,6 +32,10 @@ const MAX_REPLACED = 100;
 export class CredentialGuard {
   readonly #byFingerprint = new Map<string, Credential>();
   readonly #bySource = new Map<string, Credential>();
+  /** The keys of the commands that print another secret for each device. */
+  readonly #perDevice = new Set<string>();
+  /** For the other commands: the last attempt of each device. */
+  readonly #lastAttempts = new Map<string, Pick<LoginAttempt, "id" | "fingerprint">>();
   #onChange: (() => void) | undefined;
 
   /** `onChange` is called when `records` may have changed. */
@@ -36,6 +43,7 @@ export class CredentialGuard {
     for (const { fingerprint, sources, state } of records) {
       const credential = this.#create(fingerprint, state);
       for (const source of sources) this.#link(source, credential);
+      for (const source of sources) if (source.device !== undefined) this.#perDevice.add(sharedKey(source));
     }
     this.#onChange = onChange;
   }
@@ -51,7 +59,8 @@ export class CredentialGuard {
 
   report(attempt: LoginAttempt, result: LoginResult): void {
     // The source may have other content by now.
-    const candidates = [this.#byFingerprint.get(attempt.fingerprint), this.#bySource.get(sourceKey(attempt))];
+    const bySource = [sourceKey(attempt), sharedKey(attempt)].map((key) => this.#bySource.get(key));
+    const candidates = [this.#byFingerprint.get(attempt.fingerprint), ...bySource];
     const asked = candidates.find((each) => each?.queue.has(attempt.id));
     if (asked === undefined && (result === "unknown" || result === "slow")) return;
     const credential = asked ?? this.#credentialOf(attempt);
@@ -61,7 +70,13 @@ export class CredentialGuard {
   }
 
   stateOf(source: CredentialSource): CredentialState {
-    return this.#bySource.get(sourceKey(source))?.queue.state ?? UNTRIED;
+    return this.#bySource.get(sourceKey(this.sourceOf(source)))?.queue.state ?? UNTRIED;
+  }
+
+  /** Without the device, unless its secret depends on it. */
+  sourceOf({ reference, site, use, device }: CredentialSource): CredentialSource {
+    const shared = { reference, site, use };
+    return this.#perDevice.has(sourceKey(shared)) ? { ...shared, device } : shared;
   }
 
   /** Returns the suspended credentials that it applied to. */
@@ -75,15 +90,39 @@ export class CredentialGuard {
   }
 
   #credentialOf(attempt: LoginAttempt): Credential {
-    const previous = this.#bySource.get(sourceKey(attempt));
+    if (this.#showsOwnSecret(attempt)) this.#separateDevices(sharedKey(attempt));
+    const source = this.sourceOf(attempt);
+    const previous = this.#bySource.get(sourceKey(source));
     if (previous?.fingerprint === attempt.fingerprint) return previous;
-    previous?.sources.delete(sourceKey(attempt));
+    previous?.sources.delete(sourceKey(source));
     const credential = this.#byFingerprint.get(attempt.fingerprint) ?? this.#successor(previous, attempt);
     if (credential.sources.size === 0) credential.queue.state = afterChange(credential.queue.state);
-    this.#link(attempt, credential);
+    this.#link(source, credential);
     if (previous !== undefined) this.#forgetReplaced();
     if (previous !== undefined || wasRejected(credential)) this.#onChange?.();
     return credential;
+  }
+
+  /**
+   * A command that prints A for r1 and B for r2 may give one-time passwords of one account, which must share a queue.
+   * If it then prints A for r1 again, each device has its own password.
+   */
+  #showsOwnSecret(attempt: LoginAttempt): boolean {
+    const { id, reference, fingerprint } = attempt;
+    if (!reference.startsWith("command:") || this.#perDevice.has(sharedKey(attempt))) return false;
+    const last = this.#lastAttempts.get(sourceKey(attempt));
+    this.#lastAttempts.set(sourceKey(attempt), { id, fingerprint });
+    const isRepeated = last?.fingerprint === fingerprint && last.id !== id;
+    return isRepeated && this.#bySource.get(sharedKey(attempt))?.fingerprint !== fingerprint;
+  }
+
+  /** The shared state mixes the devices, so it is dropped. Its queue still gets the replies that it awaits. */
+  #separateDevices(key: string): void {
+    const shared = this.#bySource.get(key);
+    this.#perDevice.add(key);
+    shared?.sources.delete(key);
+    if (shared?.sources.size === 0) this.#byFingerprint.delete(shared.fingerprint);
+    this.#onChange?.();
   }
 
   /** New content inherits the rejections: the account at the central server is probably the same. */
@@ -104,8 +143,7 @@ export class CredentialGuard {
     return credential;
   }
 
-  #link({ reference, site, use }: CredentialSource, credential: Credential): void {
-    const source = { reference, site, use };
+  #link(source: CredentialSource, credential: Credential): void {
     credential.sources.set(sourceKey(source), source);
     this.#bySource.set(sourceKey(source), credential);
   }
@@ -116,8 +154,12 @@ export class CredentialGuard {
   }
 }
 
-export function sourceKey({ reference, site, use }: CredentialSource): string {
-  return JSON.stringify([reference, site, use]);
+export function sourceKey({ reference, site, use, device }: CredentialSource): string {
+  return JSON.stringify([reference, site, use, device]);
+}
+
+function sharedKey({ reference, site, use }: CredentialSource): string {
+  return sourceKey({ reference, site, use });
 }
 
 function wasRejected({ queue: { state } }: Credential): boolean {

@@ -15,7 +15,8 @@ type Context = Pick<ServerContext, "store" | "credentials">;
 export async function suspendedCredentials({ store, credentials }: Context): Promise<readonly SuspendedCredential[]> {
   const suspended = credentials.records().filter(({ state }) => isSuspended(state));
   if (suspended.length === 0) return [];
-  const used = new Set((await store.devices()).flatMap(sourcesOf).map(sourceKey));
+  const ofDevices = (await store.devices()).flatMap(sourcesOf);
+  const used = new Set(ofDevices.map((source) => sourceKey(credentials.sourceOf(source))));
   return suspended.flatMap((record) => {
     const isAdding = record.state.rejectedByNew && !isPauseOver(record.state, Date.now());
     const sources = record.sources.filter((source) => isAdding || used.has(sourceKey(source)));
@@ -60,12 +61,20 @@ export function credentialAlert(credential: SuspendedCredential): Alert {
   };
 }
 
-function sourcesOf({ credentials: reference, site = "", ssh }: DeviceRecord): readonly CredentialSource[] {
+function sourcesOf({
+  name: device,
+  credentials: reference,
+  site = "",
+  ssh,
+}: DeviceRecord): readonly CredentialSource[] {
   const jumpHosts = ssh?.jumpHosts ?? [];
   return [
-    ...jumpHosts.map(({ credentials }): CredentialSource => ({ reference: credentials, site, use: "jump-host" })),
-    { reference, site, use: "login" },
-    { reference, site, use: "enable" },
+    ...jumpHosts.map(({ credentials, host, port }): CredentialSource => {
+      const address = port === undefined ? host : `${host}:${String(port)}`;
+      return { reference: credentials, site, use: "jump-host", device: address };
+    }),
+    { reference, site, use: "login", device },
+    { reference, site, use: "enable", device },
   ];
 }
 
@@ -77,7 +86,9 @@ function viewOf({ sources, state }: CredentialRecord): SuspendedCredential | und
     sites: [...new Set(sources.map(({ site }) => site))].filter((site) => site !== "").sort(),
     use,
     rejectedBy: state.rejectedBy,
-    othersAreTried: sources.some(({ site }) => !isWrongAt(state, site)),
+    othersAreTried: sources.some(
+      ({ site, device = "" }) => !isWrongAt(state, site) && !state.rejectedBy.includes(device),
+    ),
     lastRejected: new Date(state.lastRejected).toISOString(),
     nextTrial: isTrialDue(state, Date.now()) ? undefined : new Date(state.lastRejected + pauseMs(state)).toISOString(),
   };

@@ -10,6 +10,7 @@ import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import { deviceView } from "../../inventory/devices/device-views.ts";
 import { findDevice } from "../../inventory/devices/find-device.ts";
 import { deviceScope } from "../../inventory/devices/import/device-scope.ts";
+import { coverageOf } from "../../inventory/devices/test-coverage.ts";
 import { isLostDocument } from "../../../graph/store-error.ts";
 import { runningState } from "../../inventory/running/versions.ts";
 
@@ -17,6 +18,7 @@ export async function deviceDetail(store: GraphStore, idOrName: string): Promise
   const device = await findDevice(store, idOrName);
   const read = (digest: string): Promise<string> => store.documents.getText(digest);
   const imported = (await store.moduleSets(device.id)).at(0)?.moduleSet;
+  const coverage = await coverageOf(store, device, device.commitClass);
   return {
     ...(await deviceView(store, device)),
     ssh: device.ssh,
@@ -26,6 +28,7 @@ export async function deviceDetail(store: GraphStore, idOrName: string): Promise
     site: device.site,
     save: device.save,
     commitClass: device.commitClass,
+    coveredBy: coverage.kind === "covered" ? coverage.by : undefined,
     discovery:
       device.discovery === undefined
         ? undefined

@@ -12,9 +12,10 @@ import { clockText } from "../ios-rollback.ts";
 import { type Reply, confirmed } from "../reply.ts";
 
 const VERSIONS = {
-  "ios-15": "Cisco IOS Software, C3750E Software (C3750E-UNIVERSALK9-M), Version 15.2(4)E10, simulated",
+  "ios-15":
+    "Cisco IOS Software, C3750E Software (C3750E-UNIVERSALK9-M), Version 15.2(4)E10, simulated\nModel number : WS-C3750X-48P",
   "ios-xe-17":
-    "Cisco IOS XE Software, Version 17.09.04\nCisco IOS Software [Cupertino], Catalyst L3 Switch Software (CAT9K_IOSXE), Version 17.9.4, simulated",
+    "Cisco IOS XE Software, Version 17.09.04\nCisco IOS Software [Cupertino], Catalyst L3 Switch Software (CAT9K_IOSXE), Version 17.9.4, simulated\nModel Number : C9300-48P",
   "eos-4.28": "Arista vEOS, simulated\nSoftware image version: 4.28.3M",
   "eos-4.35": "Arista vEOS, simulated\nSoftware image version: 4.35.0F",
 };

@@ -12,7 +12,7 @@ import { eventually } from "../eventually.ts";
 
 export type Receiver = Awaited<ReturnType<typeof startReceiver>>;
 
-export async function startReceiver() {
+export async function startReceiver({ needsSignature = true } = {}) {
   const key = randomBytes(32);
   const folder = await mkdtemp(join(tmpdir(), "tenure-webhook-"));
   await writeFile(join(folder, "secret"), `${key.toString("base64")}\n`, { mode: 0o600 });
@@ -22,7 +22,7 @@ export async function startReceiver() {
     const body = await text(request);
     const { "webhook-id": id, "webhook-timestamp": time, "webhook-signature": signature } = request.headers;
     const expected = createHmac("sha256", key).update(`${id}.${time}.${body}`).digest("base64");
-    const status = signature === `v1,${expected}` ? answer.status : 401;
+    const status = !needsSignature || signature === `v1,${expected}` ? answer.status : 401;
     requests.push({ id: String(id), status, event: JSON.parse(body) });
     response.writeHead(status, { location: "/moved", ...answer.headers }).end();
   }).listen(0, "127.0.0.1");

@@ -217,3 +217,32 @@ test("a command that prints another password at each call gets three trials", as
   for (let pass = 0; pass < 6; pass += 1) counts.push(await rejections(oneTime));
   expect(counts).toEqual([3, 1, 1, 1, 0, 0]);
 });
+
+const ownPassword = (device: string) => ({ reference: "command:/vault", fingerprint: `of ${device}` });
+
+test("devices that get their own passwords from one command do not suspend each other", async () => {
+  const wrong = FLEET.slice(0, 10);
+  const accepts = (device: string) => !wrong.includes(device);
+  await check(all, ownPassword);
+  const rejected = [];
+  for (let pass = 0; pass < 4; pass += 1) rejected.push((await check(accepts, ownPassword, wrong)).rejected);
+  expect(rejected).toEqual([10, 10, 10, 0]);
+
+  const saved = guard.records();
+  guard = new CredentialGuard();
+  guard.restore(saved, () => undefined);
+  // The success of another device does not end a suspension.
+  for (let pass = 0; pass < 2; pass += 1)
+    expect(await check(accepts, ownPassword)).toEqual({ accepted: 190, rejected: 0 });
+  const stateOf = (device: string) => guard.stateOf({ reference: "command:/vault", site: "", use: "login", device });
+  expect([stateOf("r0").rejectedBy, stateOf("r10").rejectedBy]).toEqual([["r0"], []]);
+  const corrected = (device: string) => ({ ...ownPassword(device), fingerprint: `new of ${device}` });
+  expect((await check(all, corrected, wrong)).accepted).toBe(10);
+});
+
+test("one password from a command is still suspended for all devices", async () => {
+  const shared = (fingerprint: string) => () => ({ reference: "command:/vault", fingerprint });
+  await check(all, shared("a"));
+  await check(all, shared("a"));
+  expect([await rejections(shared("b")), await rejections(shared("b"))]).toEqual([3, 0]);
+});

@@ -3,7 +3,7 @@ import { RefusedError } from "../../../base/refused-error.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import type { TestReport } from "../../../../plan/device-test/report.ts";
 import { storedSection } from "../../../base/stored/plan-document.ts";
-import { recordCondition } from "../../../inventory/devices/record-condition.ts";
+import { recordTest } from "../../../inventory/devices/test-coverage.ts";
 import { type Reason, deviceReason } from "../../../../plan/review/reason.ts";
 import type { WriteKind } from "../../../../contract/transaction-record.ts";
 import { readKnowledge } from "../../../../graph/documents/device-knowledge.ts";
@@ -13,24 +13,14 @@ import { readOnlyAlternatives } from "../../../../plan/cli/read-only.ts";
 import type { DeviceProfile } from "../../../../plan/device/device-profile.ts";
 import type { PendingWrites } from "../pending-change.ts";
 import type { GoalContext } from "../staleness/changed-goals.ts";
-
-/** The condition that a device test leaves on a CLI device. */
-const TESTED = "Tested";
+import { type CliWrite, missingTests } from "./missing-tests.ts";
 
 const PROVIDER = "cli";
 
-/** It holds for the commit class that was tested. A test with a rollback timer also covers a write without one. */
+/** Only a CLI device needs a test, but the result of any device is kept. */
 export async function recordCliTest(store: GraphStore, section: string, { passed }: TestReport): Promise<void> {
-  const { cli, device, write } = await storedSection(store, section);
-  if (cli === undefined || write === undefined) return;
-  const message = `the latest device test ${passed ? "passed" : "failed"}, with commit class ${write.commitClass}`;
-  await recordCondition(store, {
-    id: device,
-    type: TESTED,
-    status: passed ? "true" : "false",
-    reason: write.commitClass,
-    message,
-  });
+  const { device, write } = await storedSection(store, section);
+  if (write !== undefined) await recordTest(store, device, write.commitClass, passed);
 }
 
 /** Reads the device's present profile, options and test result, not those that the plan was made with. */
@@ -40,6 +30,7 @@ export async function cliBlockers(
 ): Promise<readonly Reason[]> {
   const { store } = context;
   const reasons: Reason[] = [];
+  const guarded: CliWrite[] = [];
   for (const planned of writes) {
     const device = await deviceRecord(store, planned.device);
     if (device.provider !== PROVIDER) continue;
@@ -47,10 +38,10 @@ export async function cliBlockers(
     if ((profile.shell?.write ?? "none") === "none") reasons.push(readOnlyReason(device, profile));
     else if (options?.test === undefined && needsTest(device, profile)) {
       const section = "section" in planned ? await storedSection(store, planned.section) : undefined;
-      reasons.push(...(await missingTest(store, device, section?.write?.commitClass)));
+      guarded.push({ device, commitClass: section?.write?.commitClass });
     }
   }
-  return reasons;
+  return [...reasons, ...(await missingTests(store, guarded))];
 }
 
 /** The permission can be withdrawn while a transaction waits for a device. Commands that were sent are still confirmed. */
@@ -78,24 +69,12 @@ function needsTest({ providerOptions }: DeviceRecord, { shell, options }: Device
   return shell?.untested === true && permission !== "true";
 }
 
-/** Only a session shows the commit class, so in a preview a passed test of any class counts. */
-export async function missingTest(
+export function missingTest(
   store: GraphStore,
-  { id, name }: DeviceRecord,
+  device: DeviceRecord,
   commitClass: string | undefined,
 ): Promise<readonly Reason[]> {
-  const tested = await store.condition({ kind: "device", id }, TESTED);
-  if (tested?.status === "true" && [undefined, "direct", tested.reason].includes(commitClass)) return [];
-  const remedy = `tenure device test ${name}`;
-  const failure = tested?.status === "false" ? ", and its latest test failed" : "";
-  const gap =
-    tested?.status === "true"
-      ? "it now has a rollback timer, which its latest test did not cover"
-      : `writing to this platform has not been run on a real device${failure}`;
-  const message =
-    `${name}: ${gap}. Run: ${remedy}. ` +
-    `To write without a test, an admin runs: tenure device set ${name} --provider-option writeUntested=true`;
-  return [{ ...deviceReason("untested", name, message), remedy }];
+  return missingTests(store, [{ device, commitClass }]);
 }
 
 function readOnlyReason({ name }: DeviceRecord, profile: DeviceProfile): Reason {
