@@ -10,6 +10,7 @@ import { type ComplianceOptions, addComplianceRoutes } from "./compliance/routes
 import { addPolicyRoutes } from "./system/policy-routes.ts";
 import { addCiRoutes } from "./ci/routes.ts";
 import { addDeviceRoutes } from "./devices/routes.ts";
+import { addFreezeRoutes } from "./freezes/routes.ts";
 import { addHistoryRoutes } from "./history/routes.ts";
 import { addRunningRoutes } from "./running/routes.ts";
 import { addExportRoutes } from "./export/routes.ts";
@@ -146,6 +147,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   addChangeRoutes(app, context);
   addSourceRoutes(app, context, options);
   addPlanRoutes(app, context, ci);
+  addFreezeRoutes(app, context);
   addHistoryRoutes(app, context, logger);
   addRunningRoutes(app, context);
   addImpactRoutes(app, context);

@@ -235,12 +235,13 @@ export const AREAS: readonly Area[] = [
   {
     name: "approvals",
     sources: [
-      ...nouns("plans calendars policies stored"),
+      ...nouns("plans calendars freezes policies stored"),
       "{plan/approval,plan/lifecycle,analysis/calendars,workflows/plan,services/teams}/**",
     ],
     tests: [
       ...tests("pipeline", "calendar* carried-approvals changed-permissions consent follow-ups guards held-changes"),
       ...tests("pipeline", "change-* late-windows life-cycle-intents own-changes review-roles start-gate"),
+      ...tests("pipeline", "freezes policy-reload"),
       ...tests("integration/activities", "concurrent-changes plan-*"),
       ...tests("integration/api", "api-plans many-plans"),
       ...tests("integration/pipeline", "pipeline-approvals"),

@@ -1,7 +1,15 @@
 /** When calendars allow a write. A device is open while all of its calendars are. Times are epoch milliseconds. */
 import { getOrCreate } from "../../model/grouped.ts";
-import { type Calendar, DAY_MS, type Freeze, type Span } from "../../services/documents/calendars/calendar-types.ts";
-import { instantOf } from "../../services/documents/calendars/local-time.ts";
+import {
+  type Calendar,
+  type CalendarWindow,
+  DAY_MS,
+  type Freeze,
+  type Span,
+  WEEK_MS,
+} from "../../services/documents/calendars/calendar-types.ts";
+import { firstReached, instantOf } from "../../services/documents/calendars/local-time.ts";
+import { nextDay, startsOn } from "./window-days.ts";
 
 /** A calendar as it applies to one plan. */
 export interface Restriction {
@@ -21,8 +29,6 @@ export interface CalendarState {
 const HORIZON_MS = 370 * DAY_MS;
 /** A window lasts a week at most, and a local date differs from that in UTC by a day at most. */
 const NEARBY_DAYS = 9;
-/** Day 0, 1970-01-01, was a Thursday. */
-const FIRST_WEEKDAY = 3;
 
 /** A conversion of a local time takes about 0.1 ms. */
 const windowsByDay = new WeakMap<Calendar, Map<number, readonly Span[]>>();
@@ -30,18 +36,27 @@ const windowsByDay = new WeakMap<Calendar, Map<number, readonly Span[]>>();
 function windowsOn(calendar: Calendar, day: number): readonly Span[] {
   const known = getOrCreate(windowsByDay, calendar, () => new Map<number, readonly Span[]>());
   return getOrCreate(known, day, () =>
-    calendar.windows
-      .filter(({ weekday }) => weekday === (day + FIRST_WEEKDAY) % 7)
-      .map(({ startMs, lengthMs }) => {
-        const from = instantOf(day * DAY_MS + startMs, calendar.zone, "first");
-        return { from, until: from + lengthMs };
-      }),
+    calendar.windows.filter((window) => startsOn(window, day)).map((window) => spanOn(window, day, calendar.zone)),
   );
+}
+
+/** It is empty if the clocks skip its start, and that moves the start beyond its local end. */
+function spanOn({ startMs, lengthMs, hasLocalEnd }: CalendarWindow, day: number, zone: string): Span {
+  const start = day * DAY_MS + startMs;
+  const from = instantOf(start, zone, "first");
+  return { from, until: hasLocalEnd ? firstReached(start + lengthMs, zone) : from + lengthMs };
 }
 
 function windowsNear(calendar: Calendar, time: number): readonly Span[] {
   const first = Math.floor(time / DAY_MS) - NEARBY_DAYS;
   return Array.from({ length: 2 * NEARBY_DAYS + 1 }, (_, index) => windowsOn(calendar, first + index)).flat();
+}
+
+/** The windows of the first day that has any, beyond those near `time`. */
+function windowsBeyond(calendar: Calendar, time: number): readonly Span[] {
+  const first = Math.floor(time / DAY_MS) + NEARBY_DAYS + 1;
+  const day = Math.min(...calendar.windows.map((window) => nextDay(window, first)));
+  return day === Infinity ? [] : windowsOn(calendar, day);
 }
 
 function spanAt<S extends Span>(spans: readonly S[], time: number): S | undefined {
@@ -60,8 +75,14 @@ export function stateAt({ calendar, exemptUntil = -Infinity }: Restriction, time
   if (calendar.windows.length === 0) return { isOpen: true, until: nextFreeze };
   const windows = windowsNear(calendar, time);
   const window = spanAt(windows, time);
-  if (window === undefined) return { isOpen: false, until: nextStart(windows, time) };
-  return { isOpen: true, until: Math.min(window.until, nextFreeze) };
+  if (window !== undefined) return { isOpen: true, until: Math.min(window.until, nextFreeze) };
+  const next = nextStart(windows, time);
+  return { isOpen: false, until: next < Infinity ? next : nextStart(windowsBeyond(calendar, time), time) };
+}
+
+/** It has only freezes, and all have ended. `tenure freeze` leaves such calendars behind. */
+export function hasEnded({ windows, freezes }: Calendar, time: number): boolean {
+  return windows.length === 0 && freezes.length > 0 && freezes.every(({ until }) => until <= time);
 }
 
 /**
@@ -77,7 +98,8 @@ export function nextOpenSpan(restrictions: readonly Restriction[], within: Span)
     const closed = statesAt(restrictions, time).filter(({ isOpen }) => !isOpen);
     if (closed.length === 0) return { from: time, until: closingTime(restrictions, { ...within, from: time }) };
     const next = Math.max(...closed.map(({ until }) => until));
-    if (closed.every(({ freeze }) => freeze === undefined)) searchedMs += next - time;
+    // A leap to a monthly window or a date counts as a week, so that it does not end the search.
+    if (closed.every(({ freeze }) => freeze === undefined)) searchedMs += Math.min(next - time, WEEK_MS);
     time = next;
   }
   return undefined;

@@ -1,7 +1,7 @@
 /** Reads a time as an engineer types it. A time without an offset is in the team's zone. */
 import { DateTime } from "luxon";
 import { parseDuration } from "../../model/duration.ts";
-import { exactInstants, readLocalTime } from "../../services/documents/calendars/local-time.ts";
+import { exactInstants, readLocalTime, readingAt } from "../../services/documents/calendars/local-time.ts";
 
 export interface TimeContext {
   readonly zone: string;
@@ -58,10 +58,6 @@ function isOnDay(reading: number, day: string | undefined): boolean {
   if (day === undefined) return true;
   const name = WEEKDAYS[DateTime.fromMillis(reading, { zone: "utc" }).weekday - 1] ?? "";
   return day.length >= 3 && name.startsWith(day);
-}
-
-function readingAt(time: number, zone: string): number {
-  return time + DateTime.fromMillis(time, { zone }).offset * 60_000;
 }
 
 function midnight(reading: number): number {

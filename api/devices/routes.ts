@@ -29,6 +29,7 @@ import { startWatch, stopWatch, watchStatus } from "../../server/operations/devi
 import type { WatchService } from "../../server/operations/devices/watch/watch-service.ts";
 import type { RequestContext } from "../../server/inventory/request-context.ts";
 import { RequestError } from "../../server/base/request-error.ts";
+import { nearFreezes } from "../../server/delivery/calendars/freeze-views.ts";
 import { route } from "../http/route.ts";
 import { changesText } from "../../model/metadata-changes.ts";
 import { withDeviceWarnings } from "../../server/inventory/devices/device-warnings.ts";
@@ -41,9 +42,10 @@ export function addDeviceRoutes(app: FastifyInstance, context: RequestContext, w
   const updateMetadata = metadataUpdater(store);
 
   route(app, "GET /v1/devices", async ({ query }) => deviceViews(store, await listDevices(store, query)));
-  route(app, "GET /v1/devices/:device", async ({ params }) =>
-    withDeviceWarnings(context, await deviceDetail(store, params.device)),
-  );
+  route(app, "GET /v1/devices/:device", async ({ params }) => {
+    const detail = await withDeviceWarnings(context, await deviceDetail(store, params.device));
+    return { ...detail, ...(await nearFreezes(store, [detail])) };
+  });
   route(app, "POST /v1/devices", ({ body, actor }) => addDevice(context, body, actor), upload);
   route(
     app,

@@ -15,12 +15,9 @@ interface ScopeOptions {
   readonly watches?: WatchService | undefined;
 }
 
-export function guardScopes(
-  app: FastifyInstance,
-  { store, temporal, caches, approvalPolicy }: RequestContext,
-  { auth, watches }: ScopeOptions,
-): void {
-  const labelRules = { store, caches, approvalPolicy, oidcRoles: auth?.oidc?.scopedRoles ?? [] };
+export function guardScopes(app: FastifyInstance, server: RequestContext, { auth, watches }: ScopeOptions): void {
+  const { store, temporal, caches } = server;
+  const oidcRoles = auth?.oidc?.scopedRoles ?? [];
   app.addHook("preHandler", async (request) => {
     const { declaration } = request.routeOptions.config;
     if (declaration?.scope === undefined) return;
@@ -33,7 +30,8 @@ export function guardScopes(
       const context = { store, temporal, watches: watches?.registry.watches ?? [] };
       await requireScope(context, { actor: actorOf(request), scope }, declaration.scope, { params, body });
     }
-    if (declaration.scope === "metadata")
-      await requireLabelRights(labelRules, caller, params.device ?? "", body as MetadataChange);
+    if (declaration.scope !== "metadata") return;
+    const labelRules = { store, caches, approvalPolicy: server.approvalPolicy, oidcRoles };
+    await requireLabelRights(labelRules, caller, params.device ?? "", body as MetadataChange);
   });
 }

@@ -89,8 +89,8 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext, ci:
   route(app, "POST /v1/plans/:plan/lift", ({ params, body: { comment }, actor }) =>
     liftHold(context.store, params.plan, { actor, comment }),
   );
-  route(app, "POST /v1/plans/:plan/except", ({ params, body: { reason }, actor }) =>
-    grantException(context, params.plan, { actor, reason }),
+  route(app, "POST /v1/plans/:plan/except", ({ params, body: { reason }, actor, request }) =>
+    grantException(context, params.plan, { actor, caller: callerOf(request), reason }),
   );
   route(app, "POST /v1/plans/:plan/withdraw", ({ params, body: { comment }, actor }) =>
     decide(context, params.plan, { name: "withdraw", args: { actor, comment } }),

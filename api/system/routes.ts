@@ -8,6 +8,7 @@ import type { RequestContext } from "../../server/inventory/request-context.ts";
 import { type Monitor, currentAlerts, emptyMonitor } from "../../server/base/background/monitor.ts";
 import { addUnrevertedMetric } from "../../server/delivery/procedures/alerts/unreverted-views.ts";
 import { serverHealth, serverStatus } from "../../server/operations/system/status.ts";
+import { reloadPolicy } from "../../server/operations/system/reload-policy.ts";
 import { addStoreMetrics } from "../../server/operations/system/store-metrics.ts";
 import { addUpkeepMetrics } from "../../server/operations/upkeep/upkeep-metrics.ts";
 import { testWebhook, webhookNamed } from "../../server/integrations/webhooks/test-webhook.ts";
@@ -22,6 +23,7 @@ import type { CacheKind } from "../../server/base/caches.ts";
 import { unmatchedRuleAlerts } from "../../server/inventory/policies/unmatched-rules.ts";
 import { monitorClock } from "../../server/operations/system/clock-alert.ts";
 import { missedWindowAlerts } from "../../server/delivery/calendars/missed-windows.ts";
+import { zoneRulesAlerts } from "../../server/delivery/calendars/zone-alert.ts";
 
 const INSTALLER: CacheKind<Buffer> = { name: "cli-installer", bytes: (script) => script.length };
 
@@ -45,6 +47,7 @@ export function addSystemRoutes(
   monitor.alerts.add(() => temporalAlerts(context));
   monitor.alerts.add(async () => unmatchedRuleAlerts(context.approvalPolicy, await context.store.devices()));
   monitor.alerts.add(() => missedWindowAlerts(context));
+  monitor.alerts.add(() => zoneRulesAlerts(context));
   monitorClock(monitor, context.store.clock);
   addStoreMetrics(monitor.metrics, context);
   addUnrevertedMetric(monitor.metrics, context);
@@ -64,6 +67,7 @@ export function addSystemRoutes(
   }));
   route(app, "POST /v1/store/accept-loss", ({ actor, body }) => losses.accept(actor, body.comment));
   route(app, "POST /v1/store/accept-clock", async () => ({ time: (await context.store.clock.accept()).toISOString() }));
+  route(app, "POST /v1/policy/reload", ({ actor }) => reloadPolicy(context, actor));
   route(app, "GET /v1/webhooks", () => Promise.all(webhooks.map((queue) => queue.view())));
   route(app, "POST /v1/webhooks/:name/test", ({ params }) => testWebhook(webhooks, params.name, context.closing));
   route(app, "POST /v1/webhooks/:name/resume", async ({ params }) => {

@@ -25,7 +25,7 @@ const ADMIN: readonly CommandGroup[] = [
     load: async () => (await import("./system/programs.ts")).addStorePrograms,
   },
   {
-    words: { policy: "Accept changed policies after a takeover" },
+    words: { policy: "Reload the approval policy, or accept changed policies" },
     load: async () => (await import("./system/policy.ts")).addPolicy,
   },
   {
@@ -135,6 +135,10 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
     {
       words: { rollback: "Plan a return to an earlier revision" },
       load: async () => (await import("./changes/rollback.ts")).addRollback,
+    },
+    {
+      words: { freeze: "List, start and end change freezes" },
+      load: async () => (await import("./changes/freeze.ts")).addFreeze,
     },
   ],
   "Desired state": [

@@ -5,6 +5,7 @@ import { ciRoutes } from "./ci/routes.ts";
 import { complianceRoutes } from "./compliance/routes.ts";
 import { credentialRoutes } from "./credentials/routes.ts";
 import { deviceRoutes } from "./devices/routes.ts";
+import { freezeRoutes } from "./freezes/routes.ts";
 import { historyRoutes } from "./history/routes.ts";
 import { hostRoutes } from "./hosts/routes.ts";
 import { identityRoutes } from "./identity/routes.ts";
@@ -27,6 +28,7 @@ type RouteTables = typeof systemRoutes &
   typeof serviceRoutes &
   typeof sourceRoutes &
   typeof poolRoutes &
+  typeof freezeRoutes &
   typeof queryRoutes &
   typeof complianceRoutes &
   typeof planRoutes &
@@ -47,6 +49,7 @@ export const routes: RouteTables = {
   ...serviceRoutes,
   ...sourceRoutes,
   ...poolRoutes,
+  ...freezeRoutes,
   ...queryRoutes,
   ...complianceRoutes,
   ...planRoutes,

@@ -16,6 +16,8 @@ export interface ApprovalPolicy {
   readonly rules: readonly ApprovalRule[];
   /** The setting `approval.expiresAfter`. Absent: approvals do not expire. */
   readonly expiresAfterMs?: number;
+  /** Nobody configured it: it applies because there are users. Plans from before the first user keep their terms. */
+  readonly isDefault?: true;
 }
 
 /** Applies to a plan where each given condition holds; impact and devices at one device together. */

@@ -1,6 +1,6 @@
 /** When calendars let a plan write, for the terminal and the console. */
-import { utcText } from "../approval/approval-window.ts";
 import { deviceRanges } from "../review/device-ranges.ts";
+import { DEFAULT_ZONE, appointmentText } from "./time-text.ts";
 import { counted, namesText } from "./value-text.ts";
 
 interface ShownSlot {
@@ -12,23 +12,65 @@ interface ShownSlot {
   readonly isOpen: boolean;
   readonly from?: string | undefined;
   readonly until?: string | undefined;
+  readonly zones?: readonly string[] | undefined;
+  readonly freeze?: string | undefined;
 }
 
-/** `r1, r2: from 2031-01-11 21:00:00Z until 2031-01-12 01:00:00Z (calendar core)`. */
+interface ShownFreeze {
+  readonly calendar: string;
+  readonly devices: readonly string[];
+  readonly zone: string;
+  readonly from: string;
+  readonly until: string;
+  readonly isActive: boolean;
+  readonly reason: string;
+}
+
+/** `from Sat 11 Jan 2031 22:00 CET until Sun 12 Jan 2031 02:00 CET`. Times are epoch milliseconds. */
+export function spanText(
+  { from, until }: { readonly from?: number | undefined; readonly until?: number | undefined },
+  zone: string,
+): string {
+  const start = from === undefined ? [] : [`from ${appointmentText(from, zone)}`];
+  const end = until === undefined ? [] : [`until ${appointmentText(until, zone)}`];
+  return [...start, ...end].join(" ");
+}
+
+/** `r1, r2: from Sat 11 Jan 2031 22:00 CET until Sun 12 Jan 2031 02:00 CET (calendar core)`. */
 export function slotLine(slot: ShownSlot): string {
-  const { devices, deviceCount } = slot;
+  const { devices, deviceCount, zones: [zone = DEFAULT_ZONE] = [] } = slot;
   const who = deviceCount > devices.length ? counted(deviceCount, "device") : deviceRanges(devices);
-  return `${who}: ${timesText(slot)} (${sourceText(slot)})`;
+  const state = slot.isOpen ? "open now" : slot.from === undefined ? "no window" : "";
+  return `${who}: ${`${state} ${timesText(slot, zone)}`.trim()} (${sourceText(slot)})`;
 }
 
-function sourceText({ calendars, selected, isStated }: ShownSlot): string {
+/** Its line, and one more for each zone in which the times read differently. */
+export function slotLines(slot: ShownSlot): readonly string[] {
+  const [, ...others] = new Set(slot.zones?.map((zone) => timesText(slot, zone)));
+  return [slotLine(slot), ...others.map((times) => `  that is ${times}`)];
+}
+
+function sourceText({ calendars, selected, isStated, freeze }: ShownSlot): string {
   if (calendars.length === 0) return "no calendar";
   const names = `calendar ${namesText(calendars)}${selected === undefined ? "" : ` on ${selected}`}`;
-  return isStated === true ? `as approved; allowed by ${names}` : names;
+  if (isStated === true) return `as approved; allowed by ${names}`;
+  return freeze === undefined ? names : `${names}; freeze: ${freeze}`;
 }
 
-function timesText({ isOpen, from, until }: ShownSlot): string {
-  if (from === undefined) return "no window";
-  const start = isOpen ? "open now" : `from ${utcText(Date.parse(from))}`;
-  return until === undefined ? start : `${start} until ${utcText(Date.parse(until))}`;
+function timesText({ isOpen, from, until }: ShownSlot, zone: string): string {
+  return spanText({ from: isOpen ? undefined : timeOf(from), until: timeOf(until) }, zone);
+}
+
+/** `site=ams: frozen until Mon 7 Jan 2030 06:00 CET: stocktaking (calendar stores)`. */
+export function freezeLine(freeze: ShownFreeze): string {
+  return `${namesText(freeze.devices)}: ${freeze.isActive ? "frozen" : "freeze"} ${freezeText(freeze)}`;
+}
+
+export function freezeText({ calendar, zone, from, until, isActive, reason }: ShownFreeze): string {
+  const times = spanText({ from: isActive ? undefined : timeOf(from), until: timeOf(until) }, zone);
+  return `${times}: ${reason} (calendar ${calendar})`;
+}
+
+function timeOf(text: string | undefined): number | undefined {
+  return text === undefined ? undefined : Date.parse(text);
 }

@@ -26,14 +26,21 @@ import type { AcceptedPolicies } from "./policies/accepted-policies.ts";
 import { ReadMemory } from "./running/read-memory.ts";
 import { DEFAULT_ZONE } from "../../plan/text/time-text.ts";
 
-export interface ServerOptions {
+export interface ApprovalSettings {
+  /** With `author` alone, each plan needs one approval. */
+  readonly approval: Pick<ApprovalPolicy, "author"> & Partial<ApprovalPolicy>;
+  /** The settings do not say whether authors may approve. */
+  readonly usesDefaultApproval?: boolean;
+}
+
+export interface ServerOptions extends ApprovalSettings {
   readonly store: GraphStore;
   /** Used only for device profiles. */
   readonly registry: ProviderRegistry;
   /** Profiles from files. */
   readonly profiles?: GivenProfiles;
-  /** With `author` alone, each plan needs one approval. */
-  readonly approval: Pick<ApprovalPolicy, "author"> & Partial<ApprovalPolicy>;
+  /** Reads the settings and the policy file again. Left out: they cannot be reloaded. */
+  readonly readApproval?: () => Promise<ApprovalSettings & { readonly digest: string }>;
   /** Left out: there are no users. */
   readonly access?: AccessControl;
   /** Left out: these settings count as accepted. */
@@ -53,11 +60,12 @@ export interface ServerOptions {
 
 export interface ServerContext
   extends CompileContext,
-    Pick<ServerOptions, "validationPolicy" | "policies" | "publicUrl"> {
+    Pick<ServerOptions, "validationPolicy" | "policies" | "publicUrl" | "readApproval"> {
   /** The team's zone, for times that people type and read. */
   readonly timeZone: string;
-  /** The default changes when the first user is added. */
+  /** It changes with a reload, and the default when the first user is added. So do not keep a copy. */
   readonly approvalPolicy: ApprovalPolicy;
+  readonly useApproval: (settings: ApprovalSettings) => void;
   readonly schemas: SchemaCache;
   readonly currentGoals: CurrentGoals;
   readonly credentials: CredentialGuard;
@@ -81,11 +89,12 @@ export function serverContext({
   registry,
   profiles = {},
   approval,
+  usesDefaultApproval = false,
   goalNotes,
   ...shared
 }: ServerOptions): ServerContext {
   const { store, access } = shared;
-  const policy = { ...onePersonPolicy(approval.author), ...approval };
+  let settings: ApprovalSettings = { approval, usesDefaultApproval };
   const read = (digest: string): Promise<string> => store.documents.getText(digest);
   const schemas = new SchemaCache(read);
   const currentGoals = new CurrentGoals(store, goalNotes);
@@ -97,8 +106,10 @@ export function serverContext({
     timeZone: DEFAULT_ZONE,
     ...shared,
     get approvalPolicy() {
-      const needsAnother = access?.usesDefaultApproval && access.hasUsers();
-      return needsAnother ? { ...policy, ...onePersonPolicy("may-not-approve") } : policy;
+      return policyOf(settings, access);
+    },
+    useApproval(next) {
+      settings = next;
     },
     schemas,
     caches: new Caches(),
@@ -125,6 +136,12 @@ export function serverContext({
     },
     desiredGoal: (desired) => goals.goal(desired),
   };
+}
+
+function policyOf({ approval, usesDefaultApproval }: ApprovalSettings, access?: AccessControl): ApprovalPolicy {
+  if (usesDefaultApproval && access?.hasUsers())
+    return { ...approval, ...onePersonPolicy("may-not-approve"), isDefault: true };
+  return { ...onePersonPolicy(approval.author), ...approval };
 }
 
 async function referenceOf(store: GraphStore, record: DeviceRecord, profile: DeviceProfile): Promise<DeviceReference> {

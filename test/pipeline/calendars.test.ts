@@ -40,17 +40,30 @@ async function waitsFor({ plan }: PlanSummary, text: string): Promise<void> {
 }
 
 test.for([
-  { name: "spring", monday: "2030-03-25", before: "2030-03-31T01:29Z", opens: "2030-03-31 01:30:00Z" },
-  { name: "autumn", monday: "2030-10-21", before: "2030-10-27T00:29Z", opens: "2030-10-27 00:30:00Z" },
-])("a plan waits for 02:30 in $name, without reads or locks", async ({ name, monday, before, opens }) => {
+  {
+    name: "spring",
+    monday: "2030-03-25",
+    before: "2030-03-31T01:29Z",
+    opens: "2030-03-31T01:30Z",
+    local: "Sun 31 Mar 2030 03:30 CEST",
+  },
+  {
+    name: "autumn",
+    monday: "2030-10-21",
+    before: "2030-10-27T00:29Z",
+    opens: "2030-10-27T00:30Z",
+    local: "Sun 27 Oct 2030 02:30 CEST",
+  },
+])("a plan waits for 02:30 in $name, without reads or locks", async ({ name, monday, before, opens, local }) => {
   await site.moveTo(monday);
   const device = await deviceWith(name, { zone: "Europe/Berlin", ...weekly("sun", "02:30", "1h") });
   const plan = await change([name]);
   const { out } = await runInProcess(["plan", "show", plan.plan], { TENURE_HOME: site.folder });
-  expect(out).toContain(`${name}: from ${opens} until`);
+  expect(out).toContain(`${name}: from ${local} until`);
+  expect(out).toMatch(new RegExp(`that is from Sun .{11} ${opens.slice(11, 16)} UTC until`, "u"));
   expect((await site.api.get<PlanActions>(`/plans/${plan.plan}/actions`)).approve.leadsTo).toBe("held");
   device.clearRpcs();
-  expect(await site.approve(plan)).toMatchObject({ state: "held", waitsFor: expect.stringContaining(opens) });
+  expect(await site.approve(plan)).toMatchObject({ state: "held", waitsFor: expect.stringContaining(local) });
   await site.moveTo(before);
   expect(await site.refusal(site.api.post(`/plans/${plan.plan}/apply`, {}))).toMatchObject({ code: "outside-window" });
   expect(await site.status()).toMatchObject({ holders: [], openPlans: [{ state: "held" }] });
@@ -73,7 +86,7 @@ test("an all-or-nothing plan needs a common window within its approval", async (
   await approve(one, { at: "2031-01-13T12:00Z" });
   await site.moveTo("2031-01-12T23:00Z");
   await site.moveTo("2031-01-13T12:00Z");
-  await waitsFor(one, "from 2031-01-19 22:00:00Z");
+  await waitsFor(one, "from Sun 19 Jan 2031 22:00 UTC");
   await site.api.post(`/plans/${one.plan}/withdraw`, {});
   expect(await endOf(one)).toBe("withdrawn");
 });
@@ -107,9 +120,9 @@ test("a per-device plan writes each device in its own window, and its canary fir
   await site.moveTo("2031-02-12T02:00Z");
   expect(await site.waitForPlan(plan.plan)).toMatchObject({ state: "partial", reasons: [{ code: "window-missed" }] });
   await site.api.post(`/plans/${plan.plan}/retry`, {});
-  await waitsFor(plan, "from 2031-02-18 22:00:00Z");
+  await waitsFor(plan, "from Tue 18 Feb 2031 22:00 UTC");
   await site.putCalendar("a-late", weekly("thu"));
-  await waitsFor(plan, "from 2031-02-13 22:00:00Z");
+  await waitsFor(plan, "from Thu 13 Feb 2031 22:00 UTC");
   expect(written()).not.toContain("a-late");
   await site.moveTo("2031-02-13T22:00Z");
   expect(await endOf(plan)).toBe("applied");
@@ -146,7 +159,7 @@ test("a calendar or label that changes while a plan waits takes effect", async (
   const freezes = [{ from: "2031-04-01T00:00", to: "2031-05-01T00:00", reason: "audit" }];
   await site.putCalendar("moved", { devices: ["zone=frozen"], freezes });
   await site.moveTo("2031-04-08T00:00Z");
-  await waitsFor(plan, "from 2031-05-01 00:00:00Z (freeze: audit)");
+  await waitsFor(plan, "from Thu 1 May 2031 00:00 UTC (freeze: audit)");
   expect(writesTo(device)).toEqual([]);
   await label("thawed");
   expect(await endOf(plan)).toBe("applied");
@@ -196,7 +209,7 @@ test("a calendar holds a change against other plans, until its plan ends or is l
   const second = await change(["kept"]);
   expect(await site.refusal(site.approve(second))).toMatchObject({
     code: "held-change",
-    message: expect.stringContaining(`plan ${first.plan} is held for the window of calendar kept from 2031-06-14`),
+    message: expect.stringContaining(`plan ${first.plan} is held for the window of calendar kept from Sat 14 Jun 2031`),
   });
   const refresh = await site.planOf(await site.api.post(`/plans/${first.plan}/refresh`, {}));
   expect((await site.approve(refresh)).state).toBe("held");

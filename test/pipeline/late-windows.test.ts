@@ -74,7 +74,7 @@ test("a late device gets the change in its first window after it answers", async
   const { devices, plan } = await partial(["a1", "a2"], { calendar: weekly("sat") });
   await site.moveTo("2030-01-14");
   await comeBack(devices[1]);
-  await owes("a2", "is held for the window of calendar a1 from 2030-01-19 22:00:00Z");
+  await owes("a2", "is held for the window of calendar a1 from Sat 19 Jan 2030 22:00 UTC");
   expect(writesTo(devices[1])).toEqual([]);
   await site.moveTo("2030-01-19T22:00Z");
   await inState(plan, "applied");
@@ -247,7 +247,7 @@ test("a stated window is not called that of a calendar, and a calendar is named 
   await site.putCalendar("j2", { freezes: [{ from: "2030-07-01T00:00", to: "2030-07-02T00:00", reason: "audit" }] });
   const { plan, digest } = await put("j", ["j1", "j2"], [MTU]);
   const cli = commandLine(site);
-  expect(await cli.ok(`plan show ${plan}`)).toContain("j1, j2: from 2030-07-02 00:00:00Z (calendar j2 on j2)");
+  expect(await cli.ok(`plan show ${plan}`)).toContain("j1, j2: from Tue 2 Jul 2030 00:00 UTC (calendar j2 on j2");
   await site.api.post(`/plans/${plan}/approve`, { digest, at: "2030-07-06T22:00Z", until: "2030-07-06T23:00Z" });
   const text = await cli.ok(`plan show ${plan}`);
   expect(text).toContain("waiting for the maintenance window from 2030-07-06 22:00:00Z until 2030-07-06 23:00:00Z.");

@@ -53,6 +53,6 @@ function masked(output: string): string {
   return output
     .replace(/\bp-[a-z0-9]{8}\b/gu, "PLAN")
     .replace(/\b[0-9a-f]{12,}\b/gu, "HASH")
-    .replace(/(?<= \d\d):\d\d:\d\dZ/gu, "h")
+    .replace(/(?<= \d\d):\d\d(?::\d\dZ| UTC)/gu, "h")
     .replace(/ {2,}/gu, "  ");
 }

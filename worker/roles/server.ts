@@ -30,7 +30,7 @@ import { reserveBytesOf, timingOf } from "../settings/config.ts";
 import type { Term } from "../standby/become-leader.ts";
 import { confirmedActivities } from "../standby/confirmed-activities.ts";
 import { dataConverterPaths } from "../temporal/data-converter.ts";
-import { readPolicies } from "../settings/policies.ts";
+import { readPolicies, rereadApproval } from "../settings/policies.ts";
 import { leaderPolicies } from "../standby/leader-policies.ts";
 import { sessionAlerts } from "../../server/delivery/transactions/session-alerts.ts";
 import { graphOptions } from "./graph-options.ts";
@@ -157,7 +157,7 @@ async function openGraph(
   term: Term | undefined,
 ): Promise<Required<ServerOptions>> {
   const { dataFolder, config, registry, logger, monitor, closers } = context;
-  const { digests, usesDefaultApproval, ...settings } = term?.policies ?? (await readPolicies(context));
+  const { digests, ...settings } = term?.policies ?? (await readPolicies(context));
   const storage = term === undefined ? files && { files } : { claim: term.claim, graphReleased: term.graphReleased };
   const store = await openServerStore(
     {
@@ -186,13 +186,13 @@ async function openGraph(
     signer: await openRequestSigner(store.paths.access, store.claim.files),
     secretRefs: config.auth.secretRefs,
     rolesLifetimeMs: config.auth.oidc?.rolesLifetime ?? config.auth.sessionLifetime,
-    usesDefaultApproval,
   };
   monitor.alerts.add(() => sessionAlerts(store.transactions));
   const policies = await leaderPolicies(context, store, digests, term);
   const display = { timeZone: config.timeZone, publicUrl: config.auth.publicUrl };
   const goalNotes = new GoalNotes(store);
-  return { store, access, registry, ...settings, ...display, policies, openSecrets, logDefect, goalNotes };
+  const reloading = { policies, readApproval: () => rereadApproval(dataFolder) };
+  return { store, access, registry, ...settings, ...display, ...reloading, openSecrets, logDefect, goalNotes };
 }
 
 interface Control {

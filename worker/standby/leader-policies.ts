@@ -34,7 +34,7 @@ export async function leaderPolicies(
         message:
           "a standby's settings differ from the accepted ones. They are not in effect, and as the leader it would refuse changes",
         details,
-        remedy: "give every server the same files, and restart those that you changed",
+        remedy: "give every server the same files, and restart those that have not loaded them",
       },
     ];
   });

@@ -4,6 +4,7 @@ import type { ContactView, DeviceDetail, ProbeReport, DeviceView } from "../../.
 import { type TlsReference, formatAddress } from "../../../contract/device-reference.ts";
 import type { Discovery } from "../../../contract/module-documents.ts";
 import { scopeLines } from "../../../plan/device/scope/scope-text.ts";
+import { freezeText } from "../../../plan/text/schedule-text.ts";
 import { counted, namesText } from "../../../plan/text/value-text.ts";
 import { table } from "../output/table.ts";
 import { conditionsText, hostKeyText, syncText } from "../output/value-text.ts";
@@ -45,6 +46,7 @@ export function deviceText(detail: DeviceDetail): string {
     ["module set", detail.moduleSet ?? "none yet"],
     ...writeFacts(detail),
     ["state", detail.state],
+    ...(detail.freezes ?? []).map((each): Fact => ["freeze", freezeText(each)]),
     ["sync", syncText(detail.sync)],
     ...runningFacts(detail),
     ["services", namesText(sortNaturally(detail.services, String), SHOWN_SERVICES) || "none"],

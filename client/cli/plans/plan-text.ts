@@ -17,7 +17,7 @@ import { reportLines } from "../../../plan/device-test/report.ts";
 import { sourceText } from "../../../contract/decision-source.ts";
 import { peopleText, shownTitle } from "../../../contract/attribution.ts";
 import { stateReportLines } from "../../../plan/state/state-text.ts";
-import { slotLine } from "../../../plan/text/schedule-text.ts";
+import { slotLines } from "../../../plan/text/schedule-text.ts";
 import { type ProcedureStatus, statusLines } from "../../../plan/procedure/procedure-status.ts";
 
 const WIDTHS = { title: 36, devices: 16 };
@@ -109,7 +109,10 @@ export function stateLines(plan: PlanDetail): readonly string[] {
     ...(plan.rejection === undefined ? [] : [`Rejected ${byText(plan.rejection)}.`]),
     ...(until === undefined ? [] : [`The approval expires at ${timeText(until)}.`]),
     ...(plan.exceptions ?? []).map(({ calendar, message }) => `Exception from calendar ${calendar}, ${message}`),
-    ...(plan.schedule === undefined ? [] : ["Windows:", ...plan.schedule.map((slot) => `  ${slotLine(slot)}`)]),
+    ...(plan.schedule === undefined
+      ? []
+      : ["Windows:", ...plan.schedule.flatMap(slotLines).map((line) => `  ${line}`)]),
+    ...(plan.exceptionHint === undefined ? [] : [plan.exceptionHint]),
   ];
 }
 

@@ -19,7 +19,7 @@ import {
 } from "./plan-options.ts";
 import { approvePlan, presentPlan, printDecision, printStarted } from "./new-plan.ts";
 import { addPlanReads } from "./read-commands.ts";
-import { timeText } from "../output/value-text.ts";
+import { appointmentText } from "../../../plan/text/time-text.ts";
 
 interface CreateOptions extends PermissionFlags {
   readonly procedure?: string;
@@ -144,7 +144,8 @@ export function addPlan(program: Command, cli: CliRun): void {
 
   addCommand<{ readonly reason: string }>(plan, cli, {
     usage: "except <plan>",
-    summary: "Exempt a plan from its calendars for 4 hours. Needs the calendar's group, and replaces no approval.",
+    summary:
+      "Exempt a plan from its calendars for 4 hours. Needs the calendar's role or group, and replaces no approval.",
     examples: ['tenure plan except p-abcdefgh --reason "INC-4711: core link down"'],
     options: [option("--reason <text>", "the reason, recorded in the audit log").makeOptionMandatory()],
     run: async ({ session, args, options }) => {
@@ -153,8 +154,8 @@ export function addPlan(program: Command, cli: CliRun): void {
         body: { reason: options.reason },
       });
       session.result(reply, () => [
-        `Plan ${reply.plan} is exempt from calendar${reply.calendars.length === 1 ? "" : "s"} ${reply.calendars.join(", ")} until ${timeText(reply.until)}.`,
-        ...(reply.notice === undefined ? [] : [`${reply.notice}.`]),
+        `Plan ${reply.plan} is exempt from calendar${reply.calendars.length === 1 ? "" : "s"} ${reply.calendars.join(", ")} until ${appointmentText(Date.parse(reply.until), session.zone())}.`,
+        ...(reply.notice === undefined ? [] : [reply.notice]),
       ]);
       return ExitCode.ok;
     },

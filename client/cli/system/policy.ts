@@ -3,7 +3,21 @@ import { type CliRun, addCommand, argument } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
 
 export function addPolicy(program: Command, cli: CliRun): void {
-  const policy = program.command("policy").description("Accept changed policies after a takeover");
+  const policy = program.command("policy").description("Reload the approval policy, or accept changed policies");
+
+  addCommand(policy, cli, {
+    usage: "reload",
+    summary: "Validate the approval policy and put it into effect, without a restart. An invalid file changes nothing.",
+    examples: ["tenure admin policy reload"],
+    run: async ({ session }) => {
+      const result = await session.api.call("POST /v1/policy/reload");
+      session.result(result, () => [
+        `Approval policy ${result.policy} is ${result.isChanged ? "now in effect" : "unchanged"} (digest ${result.digest}).`,
+        ...result.stalePlans.map((plan) => `Plan ${plan} does not meet it. To plan again: tenure plan refresh ${plan}`),
+      ]);
+      return ExitCode.ok;
+    },
+  });
 
   addCommand(policy, cli, {
     usage: "accept <digest>",

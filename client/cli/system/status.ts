@@ -13,12 +13,13 @@ import { overrideLines } from "../services/override-text.ts";
 import { linesText } from "../output/terminal-text.ts";
 import { originText } from "./origin-text.ts";
 import { grouped } from "../../../model/grouped.ts";
+import { freezeLine } from "../../../plan/text/schedule-text.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 
 export function addStatus(program: Command, cli: CliRun): void {
   addCommand(program, cli, {
     usage: "status [selector]",
-    summary: "Show open and failed plans, locks, device sync status, and where Git and the network differ.",
+    summary: "Show open and failed plans, freezes, locks, device sync status, and where Git and the network differ.",
     examples: ["tenure status", "tenure status site=ams", "tenure status --json"],
     run: async ({ session, args }) => {
       const status = await session.api.call("GET /v1/status", { query: { selector: args[0] } });
@@ -73,16 +74,19 @@ function statusText(status: StatusView): string {
   const { health, failedPlans = [], origins = [] } = status;
   const ui = health.temporal.ui === undefined ? "" : `, web UI ${health.temporal.ui}`;
   const leader = health.leader === undefined ? "" : `leader ${health.leader.holder}, epoch ${health.leader.epoch}\n`;
+  const zone =
+    health.timeZone === undefined ? "" : `time zone ${health.timeZone}, rules ${health.zoneRules ?? "unknown"}\n`;
   const parts = [
     ...(status.alerts ?? []).map(alertText),
     ...unrevertedText(status),
-    `tenure ${health.version}, process ${health.pid}, revision ${health.revision}\n${leader}data directory ${health.dataFolder}\nTemporal ${health.temporal.address}${ui}\n`,
+    `tenure ${health.version}, process ${health.pid}, revision ${health.revision}\n${leader}data directory ${health.dataFolder}\nTemporal ${health.temporal.address}${ui}\n${zone}`,
     table(
       ["device", "state", "sync"],
       sortNaturally(status.devices, ({ name }) => name).map((each) => [each.name, each.state, syncText(each.sync)]),
       "no devices",
     ),
     ...failedReadsText(status.devices),
+    ...(status.freezes === undefined ? [] : [linesText(status.freezes.map(freezeLine))]),
     planTable([...status.openPlans, ...(status.pendingPlans ?? [])], "no open plans"),
     ...planningText(status),
     ...(failedPlans.length === 0 ? [] : [`failed plans\n${planTable(failedPlans, "")}`]),

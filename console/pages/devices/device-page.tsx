@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { useParams } from "react-router";
 import type { DeviceDetail } from "../../../contract/api/devices/views.ts";
+import { freezeLine } from "../../../plan/text/schedule-text.ts";
 import { POLL, useRoute } from "../../api/queries.ts";
 import { Conditions, Facts } from "../../components/facts.tsx";
 import { Loaded, Notice } from "../../components/feedback.tsx";
@@ -36,6 +37,7 @@ function Device({ device }: { readonly device: DeviceDetail }): ReactNode {
       </PageHeader>
       <CheckFailures check={check} />
       {running?.missed && <MissedNotice missed={running.missed} />}
+      <Notice tone="busy" title="Freezes" lines={device.freezes?.map(freezeLine) ?? []} />
       <Notice tone="warn" title="Warnings for every change" lines={device.warnings ?? []} />
       <div className="columns">
         <div className="stack">

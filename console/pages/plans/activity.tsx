@@ -7,7 +7,7 @@ import { Name, Text, Time } from "../../components/text.tsx";
 import { type DecisionSource, sourceText } from "../../../contract/decision-source.ts";
 import { Commit } from "../../components/commit-link.tsx";
 import { shownTitle } from "../../../contract/attribution.ts";
-import { slotLine } from "../../../plan/text/schedule-text.ts";
+import { slotLines } from "../../../plan/text/schedule-text.ts";
 
 export function Activity({ plan }: { readonly plan: PlanDetail }): ReactNode {
   const { follows, revision, window, rejection } = plan;
@@ -21,7 +21,7 @@ export function Activity({ plan }: { readonly plan: PlanDetail }): ReactNode {
           "Waiting for": plan.waitsFor,
           "Not before": window?.at === undefined ? undefined : <Time at={window.at} />,
           "Not after": window?.until === undefined ? undefined : <Time at={window.until} />,
-          Windows: plan.schedule && <Lines lines={plan.schedule.map(slotLine)} />,
+          Windows: plan.schedule && <Lines lines={plan.schedule.flatMap(slotLines)} />,
           Exceptions: plan.exceptions && (
             <Lines lines={plan.exceptions.map(({ calendar, message }) => `calendar ${calendar}, ${message}`)} />
           ),

@@ -13,6 +13,7 @@ import { Pager } from "../../components/table.tsx";
 import { Time } from "../../components/text.tsx";
 import { Activity } from "./activity.tsx";
 import { Decision } from "./decision.tsx";
+import { Exception } from "./exception.tsx";
 import { PlanButtons, usePlanActions } from "./plan-actions.tsx";
 import { shownState } from "./plan-labels.ts";
 import { ProcedureSteps } from "./procedure-steps.tsx";
@@ -70,6 +71,7 @@ function Plan({ plan }: { readonly plan: PlanDetail }): ReactNode {
       <div className="columns plan">
         {review.data !== undefined && <Decision plan={plan} review={review.data} actions={actions.data} />}
         <div className="stack plan-changes">
+          <Exception plan={plan} actions={actions.data} />
           {plan.procedure !== undefined && <ProcedureSteps plan={plan} status={plan.procedure} />}
           {plan.isProcedure !== true && (plan.state === "applying" || plan.outcomes.length > 0) && (
             <Progress plan={plan} />

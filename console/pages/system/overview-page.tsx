@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { Link } from "react-router";
 import type { ComplianceReport } from "../../../contract/api/compliance/views.ts";
 import type { StatusView } from "../../../contract/api/system/views.ts";
+import { freezeLine } from "../../../plan/text/schedule-text.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 import { useRoute } from "../../api/queries.ts";
 import { Loaded, Notice, errorLines } from "../../components/feedback.tsx";
@@ -101,6 +102,7 @@ export function OverviewPage(): ReactNode {
           lines={[message, ...details, ...(remedy === undefined ? [] : [remedy])]}
         />
       ))}
+      <Notice tone="busy" title="Freezes" lines={known?.freezes?.map(freezeLine) ?? []} />
       <UnrevertedNotice changes={known?.unreverted ?? []} />
       <Notice
         tone="bad"

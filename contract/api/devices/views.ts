@@ -4,6 +4,7 @@ import { SAVE_METHODS, writeRules } from "../../../plan/device/profile/write-rul
 import { COMMIT_CLASSES } from "../../../plan/device/write-sequence.ts";
 import type { ScopeReport } from "../../../plan/device/scope/scope-report.ts";
 import { conditionLine, startedRun, strings } from "../common.ts";
+import { nearFreezes } from "../freezes/views.ts";
 import { outcomeKind, testReport } from "../plans/views.ts";
 import { type Output, schemaOf } from "../schema.ts";
 import { platformShape, runningState } from "../running/views.ts";
@@ -212,6 +213,7 @@ export const deviceDetail = deviceView
     services: strings,
     openPlans: strings,
     running: runningState.optional().describe("Absent if the device's running history is damaged."),
+    freezes: nearFreezes,
     warnings: strings.optional().describe("Risks of every change to this device."),
   })
   .meta({ id: "DeviceDetail" });

@@ -149,7 +149,7 @@ export const planRoutes = {
   "POST /v1/plans/:plan/except": {
     ...decision,
     summary: "Exempt a plan from its calendars for 4 hours",
-    description: "The caller must be in the group that a calendar names in `exceptions`.",
+    description: "The caller must have the role, or be in the group, that a calendar names in `exceptions`.",
     body: exceptionRequest,
     reply: exceptionReply,
   },

@@ -158,6 +158,8 @@ const scheduleSlot = z
     isOpen: z.boolean(),
     from: text.describe("Absent if they have no window while the approval lasts."),
     until: text,
+    zones: strings.optional().describe("The time zones of the calendars, and then the team's."),
+    freeze: text.describe("The reason of a freeze that applies to them now."),
   })
   .meta({ id: "ScheduleSlot", description: "Devices of a plan, and the next window in which they may be written." });
 
@@ -189,6 +191,7 @@ export const planDetail = planSummary
     window: z.object({ at: text, until: text }).optional().describe("When its approvals allow it to be applied."),
     schedule: z.array(scheduleSlot).optional().describe("Of an open plan to which a calendar applies: the first 50."),
     exceptions: z.array(z.object({ calendar: z.string(), message: z.string() })).optional(),
+    exceptionHint: text.describe("While a calendar is closed for it: how it can get an exception."),
     lateDevices: strings.optional().describe("Of a partial plan: the devices that get its change by themselves."),
     procedure: procedureStatus.optional(),
     next: z.array(nextCommand).optional().describe("Commands that continue a failed or stale plan."),
@@ -222,6 +225,7 @@ export const planActions = z
     retry: planAction,
     refresh: planAction,
     revert: planAction,
+    except: planAction.optional(),
     continue: planAction.optional().describe("Of a procedure."),
     back: planAction.optional().describe("Of a procedure: `continue` with `back`."),
   })

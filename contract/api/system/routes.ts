@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { selectorQuery } from "../devices/requests.ts";
 import type { RouteTable } from "../route.ts";
-import { acceptedLoss, healthView, policyAcceptance, readiness, statusView } from "./views.ts";
+import { acceptedLoss, healthView, policyAcceptance, policyReload, readiness, statusView } from "./views.ts";
 import { webhookView } from "./webhooks.ts";
 
 export const systemRoutes = {
@@ -43,6 +43,13 @@ export const systemRoutes = {
     role: "admin",
     summary: "Put the leader's policies into effect",
     reply: policyAcceptance,
+  },
+  "POST /v1/policy/reload": {
+    role: "admin",
+    summary: "Load the approval policy again",
+    description:
+      "It reads the section `approval` of config.yaml, and its policy file. An invalid file changes nothing.",
+    reply: policyReload,
   },
   "GET /v1/webhooks": {
     role: "admin",

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { UPKEEP_TASKS } from "../../workflows/upkeep.ts";
 import { strings } from "../common.ts";
 import { deviceView } from "../devices/views.ts";
+import { nearFreezes } from "../freezes/views.ts";
 import { nextCommand, planSummary } from "../plans/views.ts";
 import type { Output } from "../schema.ts";
 import { outdatedReason, overrideView } from "../services/views.ts";
@@ -14,6 +15,8 @@ export const healthView = z
     pid: z.int(),
     dataFolder: z.string(),
     revision: z.int(),
+    timeZone: z.string().optional().describe("The team's time zone."),
+    zoneRules: z.string().optional().describe("The version of the server's time zone rules, such as `2026e`."),
     leader: z
       .object({ holder: z.string(), epoch: z.int() })
       .optional()
@@ -129,6 +132,7 @@ export const statusView = z
     owed: z.array(owedView).optional().describe("The approved changes that late devices lack."),
     unreverted: z.array(unrevertedView).optional().describe("The temporary changes of halted procedures, by device."),
     origins: z.array(originStatus).optional().describe("How Git and the network differ."),
+    freezes: nearFreezes,
     inconsistentServices: strings,
     overrides: z.array(overrideView).optional().describe("The newest 20 on the listed devices."),
     overrideCount: z.int().optional().describe("The number of all on the listed devices."),
@@ -168,3 +172,13 @@ export const policyAcceptance = z
   .object({ digest: z.string(), changed: strings.describe("The settings that differed.") })
   .meta({ id: "PolicyAcceptance" });
 export type PolicyAcceptance = Output<typeof policyAcceptance>;
+
+export const policyReload = z
+  .object({
+    policy: z.string().describe("The name of the approval policy that is now in effect."),
+    isChanged: z.boolean(),
+    digest: z.string().describe("Of all accepted policies."),
+    stalePlans: strings.describe("The open plans whose approvals or requirement do not meet it."),
+  })
+  .meta({ id: "PolicyReload" });
+export type PolicyReload = Output<typeof policyReload>;

@@ -8,8 +8,6 @@ export interface AccessControl {
   readonly secretRefs: readonly string[];
   /** How long roles from single sign-on last without a new sign-in. */
   readonly rolesLifetimeMs: number;
-  /** The settings do not say whether authors may approve. */
-  readonly usesDefaultApproval: boolean;
 }
 
 /** The actor of a refused request whose name nobody authenticated. */

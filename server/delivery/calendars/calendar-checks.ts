@@ -5,6 +5,7 @@ import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import type { Diagnostic } from "../../../model/diagnostic.ts";
 import type { DefinitionWrite } from "../../../services/desired-state.ts";
 import type { DefinitionDocument } from "../../../services/documents/document-types.ts";
+import { ZONE_RULES } from "../../base/zone-rules.ts";
 import { type CompileContext, refusal } from "../../inventory/compile-context.ts";
 
 /** Throws the errors, and returns the warnings. As with compliance rules, only a changed calendar is checked. */
@@ -19,5 +20,6 @@ export function checkCalendars(
   const errors = changed.flatMap((calendar) => selectionErrors(calendar, devices));
   if (errors.length > 0) throw refusal(errors);
   const groups = approvalPolicy && Object.keys(approvalPolicy.groups);
-  return changed.flatMap((calendar) => calendarWarnings(calendar, { devices, groups, now: Date.now() }));
+  const surroundings = { devices, groups, now: Date.now(), zoneRules: ZONE_RULES };
+  return changed.flatMap((calendar) => calendarWarnings(calendar, surroundings));
 }

@@ -1,71 +1,116 @@
 /** An exception exempts one plan from a calendar for a few hours. It replaces no approval. */
+import { grantorsText, rightOf } from "../../../analysis/calendars/grantors.ts";
+import { hasEnded } from "../../../analysis/calendars/open-times.ts";
 import type { ExceptionAnswer } from "../../../contract/api/plans/views.ts";
 import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { groupsOf } from "../../../plan/approval/approval-policy.ts";
-import { utcText } from "../../../plan/approval/approval-window.ts";
+import { appointmentText } from "../../../plan/text/time-text.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
-import { forbidden } from "../../base/identity/caller.ts";
+import type { Calendar } from "../../../services/documents/calendars/calendar-types.ts";
+import { type Caller, forbidden } from "../../base/identity/caller.ts";
 import { findPlan } from "../plans/find-plan.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
-import { conflict } from "../../base/request-error.ts";
+import { RequestError, conflict } from "../../base/request-error.ts";
+import { closedAt, exceptionHint } from "./exception-hints.ts";
 import { EXCEPTION, EXCEPTION_MS, exceptionSubject, restrictionsOf } from "./restrictions.ts";
 import { writtenDevices } from "./schedule.ts";
-import type { StoredCalendar } from "./stored-calendars.ts";
 import { wakePlan } from "./wake-plans.ts";
 import { automaticSuccessor, latePlansOf } from "../plans/lifecycle/plan-questions.ts";
 import { isUndecided } from "../../../plan/lifecycle/change.ts";
 
 const RETRYABLE: readonly PlanState[] = [PlanState.aborted, PlanState.partial];
 
-/** Covers those calendars of the plan that name a group of the actor. A repeat renews it. */
+interface Requester {
+  readonly actor: string;
+  readonly caller: Caller;
+}
+
+interface Coverage {
+  /** By the name of a calendar, the right by which the requester grants it. */
+  readonly rights: ReadonlyMap<string, string>;
+  /** The calendars that stay closed for the plan. */
+  readonly closed: readonly Calendar[];
+}
+
+/** What an exception by this person would cover, or its refusal. The request and a plan's actions both ask here. */
+export async function judgeException(
+  { store, approvalPolicy }: RequestContext,
+  view: PlanView,
+  { actor, caller }: Requester,
+): Promise<Coverage | RequestError> {
+  const { plan } = view.plan;
+  const wrongState = async (message: string): Promise<RequestError> =>
+    conflict("wrong-state", message, (await exceptionsInstead(store, view)) ?? `tenure plan show ${plan}`);
+  if (FINAL_PLAN_STATES.has(view.state) && !RETRYABLE.includes(view.state))
+    return wrongState(`plan ${plan} is ${view.state}`);
+  const now = Date.now();
+  const restrictions = restrictionsOf(await writtenDevices(store, view.plan));
+  const calendars = restrictions.map(({ calendar }) => calendar).filter((each) => !hasEnded(each, now));
+  if (calendars.length === 0) return wrongState(`no calendar applies to plan ${plan}`);
+
+  const grantor = { isAdmin: caller.roles.includes("admin"), groups: groupsOf(approvalPolicy, actor) };
+  const rights = new Map<string, string>();
+  for (const calendar of calendars) {
+    const right = rightOf(calendar, grantor);
+    if (right !== undefined) rights.set(calendar.name, right);
+  }
+  const closed = closedAt(restrictions, now).filter(({ name }) => !rights.has(name));
+  if (rights.size > 0) return { rights, closed };
+  const message = `${actor} cannot grant an exception: ${calendars.map(needText).join("; ")}`;
+  return forbidden(message, exceptionHint(plan, closed.length > 0 ? closed : calendars));
+}
+
+/** Covers those calendars of the plan that name the actor's role or group. A repeat renews it. */
 export async function grantException(
   context: RequestContext,
   plan: string,
-  { actor, reason }: { readonly actor: string; readonly reason: string },
+  request: Requester & { readonly reason: string },
 ): Promise<ExceptionAnswer> {
-  const { store } = context;
+  const { store, timeZone } = context;
+  const { actor, reason } = request;
   const view = await findPlan(store, plan);
-  const remedy = await exceptionsInstead(store, view);
-  if (FINAL_PLAN_STATES.has(view.state) && !RETRYABLE.includes(view.state))
-    throw conflict("wrong-state", `plan ${plan} is ${view.state}`, remedy ?? `tenure plan show ${plan}`);
-  const calendars = restrictionsOf(await writtenDevices(store, view.plan)).map(({ calendar }) => calendar);
-  if (calendars.length === 0)
-    throw conflict("wrong-state", `no calendar applies to plan ${plan}`, remedy ?? `tenure plan show ${plan}`);
-  const groups = groupsOf(context.approvalPolicy, actor);
-  const covered = calendars.filter(({ exceptionGroup }) => groups.some((group) => group === exceptionGroup));
-  if (covered.length === 0)
-    throw forbidden(`${actor} cannot grant an exception: ${calendars.map(groupText).join("; ")}`);
+  const coverage = await judgeException(context, view, request);
+  if (coverage instanceof RequestError) throw coverage;
 
-  const names = covered.map(({ name }) => name);
+  const names = [...coverage.rights.keys()];
   const until = Date.now() + EXCEPTION_MS;
+  const end = appointmentText(until, timeZone);
   // First, so that no exception exists without its entry.
-  const detail = `calendar ${names.join(", ")} until ${utcText(until)}: ${reason}`;
+  const detail = `calendar ${names.join(", ")} until ${end}: ${reason}`;
   await store.audit.record({ action: "calendar.exception", result: "ok", actor, subject: plan, detail });
-  for (const { name, exceptionGroup = "" } of covered)
+  for (const [name, right] of coverage.rights)
     await store.recordCondition({
       subject: exceptionSubject(plan, name),
       type: EXCEPTION,
       status: "true",
-      reason: exceptionGroup,
-      message: `granted by ${actor} until ${utcText(until)}: ${JSON.stringify(reason)}`,
+      reason: right,
+      message: `granted by ${actor} until ${end}: ${JSON.stringify(reason)}`,
       path: undefined,
       revision: undefined,
       observation: undefined,
     });
   await wakePlan(context, plan);
-  const others = calendars.filter((each) => !covered.includes(each));
+  const notice = await remainingSteps(store, view, coverage.closed);
+  return { plan, calendars: names, until: new Date(until).toISOString(), notice };
+}
+
+/** What an exempt plan still needs. */
+async function remainingSteps(
+  store: GraphStore,
+  view: PlanView,
+  closed: readonly Calendar[],
+): Promise<string | undefined> {
+  const hint = exceptionHint(view.plan.plan, closed);
+  const instead = await exceptionsInstead(store, view);
   const notices = [
-    ...(others.length === 0 ? [] : [`It is not exempt from calendar ${namesText(others.map(({ name }) => name))}`]),
-    ...(remedy === undefined ? [] : [`Note: ${remedy}`]),
+    ...(instead === undefined ? [] : [`Note: ${instead}`]),
+    ...(hint === undefined
+      ? []
+      : [`It is not exempt from calendar ${namesText(closed.map(({ name }) => name))}; ${hint}`]),
   ];
-  return {
-    plan,
-    calendars: names,
-    until: new Date(until).toISOString(),
-    notice: notices.length === 0 ? undefined : notices.join(". "),
-  };
+  return notices.length === 0 ? undefined : notices.join(". ");
 }
 
 /** Names the plans in which Tenure continues the change. An exception never passes to them. */
@@ -93,7 +138,7 @@ export async function lapsedExceptionWarnings(store: GraphStore, view: PlanView)
   return warnings;
 }
 
-function groupText({ name, exceptionGroup }: StoredCalendar): string {
-  if (exceptionGroup === undefined) return `calendar ${name} allows none`;
-  return `calendar ${name} needs a member of the approval policy's group ${exceptionGroup}`;
+function needText(calendar: Calendar): string {
+  const people = grantorsText(calendar);
+  return `calendar ${calendar.name} ${people === undefined ? "allows none" : `needs ${people}`}`;
 }

@@ -11,10 +11,11 @@ import { noteQuestion, noteObstacle } from "./wake-plans.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import { mayStart, obstacleText } from "../plans/start-gate.ts";
 import type { GoalContext } from "../plans/staleness/changed-goals.ts";
+import type { ServerContext } from "../../inventory/server-context.ts";
 import { LATEST_TIME } from "../../../plan/approval/approval-window.ts";
 
-export function openingSteps(context: GoalContext): CalendarActivities {
-  const { store } = context;
+export function openingSteps(context: GoalContext & Pick<ServerContext, "timeZone">): CalendarActivities {
+  const { store, timeZone } = context;
   return {
     async planOpening({ plan, closesAt }) {
       const view = await askingPlan(store, plan);
@@ -23,7 +24,7 @@ export function openingSteps(context: GoalContext): CalendarActivities {
       // The first question may itself be late, so it is answered for the time at which the plan became due.
       const due = allowedSpan(window, Math.min(now, await approvedAt(store, plan)));
       const end = closesAt ?? earliest((await planSchedule(store, view.plan, due))[0])?.span.until;
-      if (end !== undefined && end <= now) return missed(plan, end);
+      if (end !== undefined && end <= now) return missed(plan, end, timeZone);
 
       const start = await mayStart(context, view, { trigger: "schedule" });
       if (start.kind === "start") return { kind: "open" };
@@ -32,7 +33,7 @@ export function openingSteps(context: GoalContext): CalendarActivities {
       // Its preflight or its revision aborts it, so that it can be retried.
       if (start.kind === "refuse") return { kind: "open" };
       const first = earliest((await planSchedule(store, view.plan, allowedSpan(window, now)))[0]);
-      if (first !== undefined && first.span.from > now) return closed(first, now);
+      if (first !== undefined && first.span.from > now) return closed(first, now, timeZone);
       noteObstacle(store, plan);
       const closes = end ?? window.until ?? LATEST_TIME;
       return { kind: "closed", waitMs: closes - now, closesAt: closes, waitsFor: obstacleText(reason) };
@@ -41,7 +42,7 @@ export function openingSteps(context: GoalContext): CalendarActivities {
     async batchOpening({ plan, closesAt, queue, next }) {
       await askingPlan(store, plan);
       const now = Date.now();
-      if (closesAt !== undefined && closesAt <= now) return missed(plan, closesAt);
+      if (closesAt !== undefined && closesAt <= now) return missed(plan, closesAt, timeZone);
       const all = await loadList(store, queue);
       const batch = all.slice(next).filter((each) => each.batch === all[next]?.batch);
       const written = batch.filter(({ operations }) => operations > 0).map(({ device }) => device);
@@ -54,7 +55,9 @@ export function openingSteps(context: GoalContext): CalendarActivities {
       const [anyShut] = shut;
       if (ready.length === 0 && anyShut !== undefined) {
         const first = earliest(shut);
-        return first === undefined ? { kind: "ended", reason: noWindow(plan, anyShut, within) } : closed(first, now);
+        return first === undefined
+          ? { kind: "ended", reason: noWindow(plan, anyShut, within) }
+          : closed(first, now, timeZone);
       }
       const moved = new Set(ready);
       const ordered = [...all.slice(0, next), ...ready, ...all.slice(next).filter((each) => !moved.has(each))];
@@ -81,10 +84,15 @@ async function approvedAt(store: GraphStore, plan: string): Promise<number> {
   return last === undefined ? Infinity : Date.parse(last.time);
 }
 
-function missed(plan: string, closedAt: number): Ended {
-  return { kind: "ended", reason: missedWindow(plan, closedAt) };
+function missed(plan: string, closedAt: number, zone: string): Ended {
+  return { kind: "ended", reason: missedWindow(plan, closedAt, zone) };
 }
 
-function closed(slot: OpenSlot, now: number): Closed {
-  return { kind: "closed", waitMs: slot.span.from - now, closesAt: slot.span.until, waitsFor: slotText(slot, now) };
+function closed(slot: OpenSlot, now: number, zone: string): Closed {
+  return {
+    kind: "closed",
+    waitMs: slot.span.from - now,
+    closesAt: slot.span.until,
+    waitsFor: slotText(slot, now, zone),
+  };
 }

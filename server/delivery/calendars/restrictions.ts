@@ -1,4 +1,5 @@
 /** The calendars that restrict the writes of a plan, by the present labels and exceptions. */
+import { hasRight } from "../../../analysis/calendars/grantors.ts";
 import type { Restriction } from "../../../analysis/calendars/open-times.ts";
 import { appliesTo } from "../../../analysis/compliance/evaluate-rule.ts";
 import type { ConditionEntry } from "../../../graph/journal/record.ts";
@@ -64,9 +65,9 @@ async function stepRestriction(
   return exemptUntil === 0 ? { calendar } : { calendar, exemptUntil };
 }
 
-/** An exception ends early if the calendar no longer names the group that granted it. */
+/** An exception ends early if the calendar no longer names the group or role that granted it. */
 async function restrictionOf(store: GraphStore, plan: string, calendar: StoredCalendar): Promise<PlanRestriction> {
   const granted = await store.condition(exceptionSubject(plan, calendar.name), EXCEPTION);
-  if (granted === undefined || granted.reason !== calendar.exceptionGroup) return { calendar };
+  if (granted === undefined || !hasRight(calendar, granted.reason)) return { calendar };
   return { calendar, exemptUntil: Date.parse(granted.time) + EXCEPTION_MS };
 }

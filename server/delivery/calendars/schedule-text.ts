@@ -1,16 +1,35 @@
 /** Slots as text, and as the reasons that stop a plan. */
-import { stateAt } from "../../../analysis/calendars/open-times.ts";
-import { LATEST_TIME, utcText } from "../../../plan/approval/approval-window.ts";
+import { hasEnded, stateAt } from "../../../analysis/calendars/open-times.ts";
+import { LATEST_TIME } from "../../../plan/approval/approval-window.ts";
 import type { Reason } from "../../../plan/review/reason.ts";
+import { spanText } from "../../../plan/text/schedule-text.ts";
+import { DEFAULT_ZONE, appointmentText } from "../../../plan/text/time-text.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
-import type { Span } from "../../../services/documents/calendars/calendar-types.ts";
+import type { Calendar, Span } from "../../../services/documents/calendars/calendar-types.ts";
+import { closedAt, exceptionHint } from "./exception-hints.ts";
 import { restrictionsOf } from "./restrictions.ts";
 import { type OpenSlot, type Slot, isStatedWindow } from "./schedule.ts";
 
-export function calendarNames({ devices }: Slot): readonly string[] {
-  return restrictionsOf(devices)
-    .map(({ calendar }) => calendar.name)
+/** Those with windows come first, because the times of a slot are mostly theirs. */
+export function calendarsOf({ devices }: Slot): readonly Calendar[] {
+  const calendars = restrictionsOf(devices).map(({ calendar }) => calendar);
+  const inForce = calendars.filter((calendar) => !hasEnded(calendar, Date.now()));
+  return inForce.sort((a, b) => Math.sign(b.windows.length) - Math.sign(a.windows.length));
+}
+
+export function calendarNames(slot: Slot): readonly string[] {
+  return calendarsOf(slot)
+    .map(({ name }) => name)
     .sort();
+}
+
+function zoneOf(slot: Slot): string {
+  return calendarsOf(slot)[0]?.zone ?? DEFAULT_ZONE;
+}
+
+/** The reason of a freeze that applies to it at `now`. */
+export function freezeOf({ devices }: Slot, now: number): string | undefined {
+  return restrictionsOf(devices).flatMap((each) => stateAt(each, now).freeze?.reason ?? [])[0];
 }
 
 function calendarsText(slot: Slot): string {
@@ -27,30 +46,27 @@ export function endOf({ until }: Span): number | undefined {
   return until < LATEST_TIME ? until : undefined;
 }
 
-function spanText(span: Span): string {
-  const end = endOf(span);
-  return `from ${utcText(span.from)}${end === undefined ? "" : ` until ${utcText(end)}`}`;
-}
-
-/** `the window of calendar core from 2031-01-11 21:00:00Z until 2031-01-12 01:00:00Z (freeze: year end)`. */
-export function slotText(slot: OpenSlot, now: number): string {
+/** `the window of calendar core from Sat 11 Jan 2031 22:00 CET until Sun 12 Jan 2031 02:00 CET (freeze: year end)`. */
+export function slotText(slot: OpenSlot, now: number, teamZone = zoneOf(slot)): string {
+  const span = { from: slot.span.from, until: endOf(slot.span) };
   if (calendarNames(slot).length === 0 || isStatedWindow(slot, now))
-    return `the maintenance window ${spanText(slot.span)}`;
-  const [freeze] = restrictionsOf(slot.devices).flatMap((each) => stateAt(each, now).freeze ?? []);
-  return `the window of ${calendarsText(slot)} ${spanText(slot.span)}${freeze === undefined ? "" : ` (freeze: ${freeze.reason})`}`;
+    return `the maintenance window ${spanText(span, teamZone)}`;
+  const window = `the window of ${calendarsText(slot)} ${spanText(span, zoneOf(slot))}`;
+  const freeze = freezeOf(slot, now);
+  return freeze === undefined ? window : `${window} (freeze: ${freeze})`;
 }
 
 /** `within` is the time that was searched. */
 export function noWindow(plan: string, slot: Slot, within: Span): Reason {
   const end = endOf(within);
-  const limit = end === undefined ? "" : ` before the approval ends at ${utcText(end)}`;
+  const limit = end === undefined ? "" : ` before the approval ends at ${appointmentText(end, zoneOf(slot))}`;
   const names = calendarNames(slot);
   if (names.length === 0) return { code: "no-window", message: `a batch of plan ${plan} cannot start${limit}` };
   const verb = names.length === 1 ? "has no window" : "have no common window";
   const remedies = [
     ...(end === undefined ? [] : ["approve it for a longer time"]),
     ...(names.length > 1 && slot.devices.length > 1 ? ["plan it with --policy per-device"] : []),
-    exceptionCommand(plan, slot) ?? "change the calendar",
+    hintAt(plan, slot, within.from) ?? "change the calendar",
   ];
   return {
     code: "no-window",
@@ -68,19 +84,18 @@ export function outsideWindow(plan: string, slot: Slot, now: number): Reason {
     code: "outside-window",
     subject: first && second === undefined ? { kind: "device", name: first.name } : { kind: "plan", name: plan },
     message: `${devicesText(slot)} may not be written now${next ?? `; there is no further window in ${calendarsText(slot)}`}`,
-    remedy: exceptionCommand(plan, slot),
+    remedy: hintAt(plan, slot, now),
   };
 }
 
-export function missedWindow(plan: string, closedAt: number): Reason {
+export function missedWindow(plan: string, end: number, zone: string): Reason {
   return {
     code: "window-missed",
     subject: { kind: "plan", name: plan },
-    message: `the window ended at ${utcText(closedAt)}, before Tenure could start`,
+    message: `the window ended at ${appointmentText(end, zone)}, before Tenure could start`,
   };
 }
 
-function exceptionCommand(plan: string, { devices }: Slot): string | undefined {
-  const hasGroup = restrictionsOf(devices).some(({ calendar }) => calendar.exceptionGroup !== undefined);
-  return hasGroup ? `tenure plan except ${plan} --reason TEXT` : undefined;
+function hintAt(plan: string, { devices }: Slot, time: number): string | undefined {
+  return exceptionHint(plan, closedAt(restrictionsOf(devices), time));
 }

@@ -1,15 +1,28 @@
 /** What `status`, a plan's review and the console show of calendars. */
+import { stateAt } from "../../../analysis/calendars/open-times.ts";
 import type { PlanDetail } from "../../../contract/api/plans/views.ts";
-import { FINAL_PLAN_STATES } from "../../../contract/plan-state.ts";
+import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { hasExpired, heldText } from "../../../plan/approval/approval-window.ts";
 import { reasonsLine } from "../../../plan/review/reason.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { planWindow, isDeferred } from "../../base/stored/stored-plan.ts";
-import { EXCEPTION, exceptionSubject } from "./restrictions.ts";
-import { type Slot, allowedSpan, earliest, isStatedWindow, neverOpen, planSchedule } from "./schedule.ts";
-import { calendarNames, endOf, noWindow, slotText } from "./schedule-text.ts";
+import { zoneRulesWarnings } from "../../base/zone-rules.ts";
+import type { ServerContext } from "../../inventory/server-context.ts";
+import { closedAt, exceptionHint } from "./exception-hints.ts";
+import { EXCEPTION, exceptionSubject, restrictionsOf } from "./restrictions.ts";
+import {
+  type Schedule,
+  type Slot,
+  allowedSpan,
+  earliest,
+  isStatedWindow,
+  neverOpen,
+  planSchedule,
+  writtenDevices,
+} from "./schedule.ts";
+import { calendarNames, calendarsOf, endOf, freezeOf, noWindow, slotText } from "./schedule-text.ts";
 import { storedCalendars } from "./stored-calendars.ts";
 import { awaitsCarriedApprovals } from "../plans/lifecycle/plan-questions.ts";
 
@@ -33,22 +46,51 @@ export async function heldFor(store: GraphStore, view: PlanView): Promise<string
 }
 
 export async function calendarFacts(
-  store: GraphStore,
-  { plan, state }: PlanView,
-): Promise<Pick<PlanDetail, "schedule" | "exceptions">> {
+  { store, timeZone }: Pick<ServerContext, "store" | "timeZone">,
+  view: PlanView,
+): Promise<Pick<PlanDetail, "schedule" | "exceptions" | "exceptionHint">> {
   const exceptions: NonNullable<PlanDetail["exceptions"]>[number][] = [];
   for (const { name } of await storedCalendars(store)) {
-    const granted = await store.condition(exceptionSubject(plan.plan, name), EXCEPTION);
+    const granted = await store.condition(exceptionSubject(view.plan.plan, name), EXCEPTION);
     if (granted !== undefined) exceptions.push({ calendar: name, message: granted.message });
   }
   const now = Date.now();
-  const within = allowedSpan(await planWindow(store, plan.plan), now);
-  const batches = FINAL_PLAN_STATES.has(state) ? [] : await planSchedule(store, plan, within);
-  const slots = batches.flatMap((batch) => batch.map((slot) => slotView(slot, now)).sort(byStart));
+  const batches = await presentSchedule(store, view, now);
+  const slots = batches.flatMap((batch) => batch.map((slot) => slotView(slot, now, timeZone)).sort(byStart));
+  const hint = emergencyHint(view, batches.flat(), now);
   return {
-    ...(slots.length > 0 && { schedule: slots.slice(0, SHOWN_SLOTS) }),
+    ...(slots.some(({ calendars }) => calendars.length > 0) && { schedule: slots.slice(0, SHOWN_SLOTS) }),
     ...(exceptions.length > 0 && { exceptions }),
+    ...(hint !== undefined && { exceptionHint: hint }),
   };
+}
+
+/** For the reply to an approval that leaves the plan waiting. */
+export async function exceptionNotices(store: GraphStore, view: PlanView): Promise<readonly string[]> {
+  const now = Date.now();
+  const hint = emergencyHint(view, (await presentSchedule(store, view, now)).flat(), now);
+  return hint === undefined ? [] : [hint];
+}
+
+/** For the review of a plan whose start or end a calendar states in local time. */
+export async function calendarZoneWarnings(store: GraphStore, view: PlanView): Promise<readonly string[]> {
+  const now = Date.now();
+  const restrictions = restrictionsOf(await writtenDevices(store, view.plan));
+  const timed = restrictions.filter((each) => each.calendar.windows.length > 0 || !stateAt(each, now).isOpen);
+  return zoneRulesWarnings(timed.map(({ calendar }) => calendar.zone));
+}
+
+async function presentSchedule(store: GraphStore, { plan, state }: PlanView, now: number): Promise<Schedule> {
+  if (FINAL_PLAN_STATES.has(state)) return [];
+  return planSchedule(store, plan, allowedSpan(await planWindow(store, plan.plan), now));
+}
+
+/** An exception does not bring forward a start that a person chose. A weekly window is no news before the approval. */
+function emergencyHint({ plan, state }: PlanView, slots: readonly Slot[], now: number): string | undefined {
+  const due = slots.filter(({ within }) => within.from <= now);
+  if (state === PlanState.waiting && due.every((slot) => freezeOf(slot, now) === undefined)) return undefined;
+  const hint = exceptionHint(plan.plan, closedAt(restrictionsOf(due.flatMap(({ devices }) => devices)), now));
+  return hint && `In an emergency, ${hint}`;
 }
 
 function byStart(a: SlotView, b: SlotView): number {
@@ -56,7 +98,7 @@ function byStart(a: SlotView, b: SlotView): number {
   return start(a) - start(b);
 }
 
-function slotView(slot: Slot, now: number): SlotView {
+function slotView(slot: Slot, now: number, teamZone: string): SlotView {
   const { devices, span } = slot;
   const end = span && endOf(span);
   const selected = devices.filter(({ restrictions }) => restrictions.length > 0).map(({ name }) => name);
@@ -69,5 +111,7 @@ function slotView(slot: Slot, now: number): SlotView {
     isOpen: span !== undefined && span.from <= now,
     from: span && new Date(span.from).toISOString(),
     until: end === undefined ? undefined : new Date(end).toISOString(),
+    zones: [...new Set([...calendarsOf(slot).map(({ zone }) => zone), teamZone])],
+    freeze: freezeOf(slot, now),
   };
 }

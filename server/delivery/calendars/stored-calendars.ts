@@ -1,3 +1,4 @@
+import { hasEnded } from "../../../analysis/calendars/open-times.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { compareText } from "../../../model/compare-text.ts";
 import type { DefinitionWrite } from "../../../services/desired-state.ts";
@@ -25,6 +26,11 @@ export async function storedCalendars(store: GraphStore): Promise<readonly Store
   const calendars = await calendarsAmong(store, await store.definitions({ revision }));
   latest.set(store, { revision, calendars });
   return calendars;
+}
+
+/** Those that can still restrict a write. */
+export async function calendarsInForce(store: GraphStore): Promise<readonly StoredCalendar[]> {
+  return (await storedCalendars(store)).filter((calendar) => !hasEnded(calendar, Date.now()));
 }
 
 /** Sorted by name. Two texts of one calendar keep their order. */

@@ -34,7 +34,7 @@ import { lapsedExceptionWarnings } from "../calendars/exceptions.ts";
 import { staleHoldWarnings } from "./holds/stale-warnings.ts";
 import { presentBody } from "../../inventory/dialects/present-body.ts";
 import { rejectedChangeWarnings } from "./decisions/rejected-changes.ts";
-import { calendarFacts } from "../calendars/schedule-views.ts";
+import { calendarFacts, calendarZoneWarnings } from "../calendars/schedule-views.ts";
 import { procedureStatus } from "../procedures/procedure-status.ts";
 import { devicesCatchingUp } from "./lifecycle/plan-questions.ts";
 import { readPlan } from "./lifecycle/read-change.ts";
@@ -118,7 +118,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     rejection: planRejection(view),
     outcomes,
     window: (at ?? until) === undefined ? undefined : { at, until },
-    ...(await unlessPruned(calendarFacts(store, view))),
+    ...(await unlessPruned(calendarFacts(context, view))),
     procedure: await unlessPruned(procedureStatus(store, view)),
     lateDevices: late.length === 0 ? undefined : late,
     next: line.isPlannedAgain ? undefined : await nextCommands(context, view, { ...line, outcomes, offersUnrelated }),
@@ -162,6 +162,7 @@ async function remarksOn(
     cautions: [
       ...((plan.isAutomatic ?? plan.step) ? [(await factOf(store, plan.plan, "Spoiled")) ?? []].flat() : []),
       ...((await unlessPruned(lapsedExceptionWarnings(store, view))) ?? []),
+      ...((await unlessPruned(calendarZoneWarnings(store, view))) ?? []),
       ...noteWarnings(parts?.notes),
       ...overrides.map(
         (id) => `its commit does not descend from ${shortCommit(id)} and may undo it (--allow-diverged)`,

@@ -9,7 +9,7 @@ import { storedRules } from "../../intent/compliance/stored-rules.ts";
 import { findDevices } from "../../inventory/devices/find-device.ts";
 import { type Caller, forbidden } from "../../base/identity/caller.ts";
 import type { CacheContext } from "../../base/caches.ts";
-import { storedCalendars } from "../calendars/stored-calendars.ts";
+import { calendarsInForce } from "../calendars/stored-calendars.ts";
 
 export interface LabelRules extends CacheContext {
   readonly approvalPolicy: ApprovalPolicy | undefined;
@@ -29,7 +29,7 @@ export async function requireLabelRights(
   // Whoever may edit the rules may also move a device out of them.
   const compliance = roles.includes("operator") ? [] : await storedRules(rules);
   // Leaving a calendar releases held plans at once, without an exception or a review.
-  const calendars = await storedCalendars(rules.store);
+  const calendars = await calendarsInForce(rules.store);
   for (const device of await findDevices(rules.store, [selection])) {
     const after: SelectableDevice = { name: device.name, labels: changedMetadata(device, change).labels };
     for (const key of changedKeys(device.labels, after.labels)) {
@@ -67,7 +67,7 @@ export function protectedLabels({ store, approvalPolicy, oidcRoles }: LabelRules
 
 /** The same for a sync. Otherwise whoever can edit the source could take a device out of a freeze. */
 export async function labelsHeldInSync(rules: LabelRules): Promise<ReadonlyMap<string, string>> {
-  const ofCalendars = (await storedCalendars(rules.store)).flatMap(({ name, devices }) =>
+  const ofCalendars = (await calendarsInForce(rules.store)).flatMap(({ name, devices }) =>
     devices.flatMap(selectorLabels).map((key) => [key, `calendar ${name}`] as const),
   );
   return new Map([...ofCalendars, ...protectedLabels(rules)]);

@@ -24,6 +24,12 @@ export interface LocalPolicies {
   readonly server: string | undefined;
 }
 
+interface Reload<Loaded> {
+  readonly actor: string;
+  readonly read: () => Promise<Loaded>;
+  readonly use: (loaded: Loaded) => void;
+}
+
 type Store = Pick<GraphStore, "paths" | "claim" | "audit">;
 
 type PolicyDiagnosticCode = "policies-differ";
@@ -49,7 +55,7 @@ export async function readAccepted(
 
 export class AcceptedPolicies {
   readonly #store: Store;
-  readonly #local: LocalPolicies;
+  #local: LocalPolicies;
   readonly #mutex = createMutex();
   #digests: PolicyDigests;
 
@@ -102,19 +108,42 @@ export class AcceptedPolicies {
     return { digest, changed: await this.#mutex.run(() => this.#adopt(actor)) };
   }
 
+  /** Reads one setting again, accepts it and puts it into effect. Others that differ stay unaccepted. */
+  reload<Loaded extends { readonly digest: string }>(
+    setting: string,
+    { actor, read, use }: Reload<Loaded>,
+  ): Promise<PolicyAcceptance> {
+    return this.#mutex.run(async () => {
+      const loaded = await read();
+      const digests = { ...this.#digests, [setting]: loaded.digest };
+      const local = { ...this.#local, digests: { ...this.#local.digests, [setting]: loaded.digest } };
+      const changed = await this.#audit(digests, actor);
+      const isOwn = differingSettings(local.digests, digests).length === 0;
+      await this.#write(isOwn ? local : { digests });
+      this.#local = local;
+      use(loaded);
+      return { digest: shortDigest(digests), changed };
+    });
+  }
+
   get #own(): Stored {
     return { digests: this.#local.digests, server: this.#local.server };
   }
 
   async #adopt(actor: string): Promise<readonly string[]> {
-    const changed = this.differing();
+    const changed = await this.#audit(this.#local.digests, actor);
+    await this.#write(this.#own);
+    return changed;
+  }
+
+  /** Call it before the write, so that a crash cannot leave a change without an entry. Returns the changed settings. */
+  async #audit(digests: PolicyDigests, actor: string): Promise<readonly string[]> {
+    const changed = differingSettings(digests, this.#digests);
     if (changed.length > 0) {
-      const subject = shortDigest(this.#local.digests);
+      const subject = shortDigest(digests);
       const detail = `changed: ${changed.join(", ")}; previous digest ${shortDigest(this.#digests)}`;
-      // First, so that a crash cannot leave a change without an entry.
       await this.#store.audit.record({ action: "policy.change", result: "ok", actor, subject, detail });
     }
-    await this.#write(this.#own);
     return changed;
   }
 

@@ -20,7 +20,7 @@ export function unmatchedRuleAlerts(
       severity: "warning",
       message: `approval policy ${name} has names or selectors that match no device, so they protect nothing`,
       details,
-      remedy: "label the devices, or correct the file of approval.policy and restart the server",
+      remedy: "label the devices, or correct the file of approval.policy and run: tenure admin policy reload",
     },
   ];
 }

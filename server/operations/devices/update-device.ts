@@ -10,7 +10,7 @@ import { createMutex } from "../../../graph/mutex.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { type MetadataChange, changedMetadata } from "../../../model/device-metadata.ts";
 import { isSelector } from "../../../model/device-selector.ts";
-import { storedCalendars } from "../../delivery/calendars/stored-calendars.ts";
+import { calendarsInForce } from "../../delivery/calendars/stored-calendars.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
 import { conflict } from "../../base/request-error.ts";
 import { contactRunning, refuseIdAsName } from "../../inventory/devices/contact/contact-device.ts";
@@ -37,7 +37,7 @@ export async function renameDevice(
 }
 
 async function refuseLeavingCalendar(store: GraphStore, device: DeviceRecord, name: string): Promise<void> {
-  const calendars = await storedCalendars(store);
+  const calendars = await calendarsInForce(store);
   const left = calendars.find((each) => appliesTo(each, device) && !appliesTo(each, { ...device, name }));
   if (left === undefined) return;
   throw conflict(

@@ -19,6 +19,8 @@ import { unrecordedPlans } from "../../delivery/plans/unrecorded-plans.ts";
 import { type ChangeReader, changeReader } from "../../delivery/plans/lifecycle/change-views.ts";
 import { statusSections } from "../../delivery/plans/lifecycle/status-sections.ts";
 import type { PlanSummary } from "../../../contract/api/plans/views.ts";
+import { ZONE_RULES } from "../../base/zone-rules.ts";
+import { nearFreezes } from "../../delivery/calendars/freeze-views.ts";
 
 const SHOWN_OVERRIDES = 20;
 
@@ -29,6 +31,8 @@ export async function serverHealth(context: RequestContext): Promise<HealthView>
     pid: process.pid,
     dataFolder: store.paths.folder,
     revision: await store.currentRevision(),
+    timeZone: context.timeZone,
+    zoneRules: ZONE_RULES,
     ...(store.claim.epoch > 0 && { leader: { holder: holderName(), epoch: store.claim.epoch } }),
     temporal: {
       address: temporal.address,
@@ -70,6 +74,7 @@ export async function serverStatus(
     ...(pending.length > 0 && { pendingPlans: await lines(pending) }),
     failedPlans: await lines(failed),
     origins,
+    ...(await nearFreezes(store, devices)),
     inconsistentServices: services.filter(({ status }) => status.kind === "inconsistent").map(({ name }) => name),
     ...(await overrideViews(store, services, new Map(devices.map(({ id, name }) => [id, name])), SHOWN_OVERRIDES)),
     outdatedServices: [...(await outdatedServices(context, services))].map(([name, outdated]) => ({ name, outdated })),

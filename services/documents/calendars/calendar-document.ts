@@ -2,17 +2,15 @@
 import type { z } from "zod";
 import { type PositionedValue, positionAt } from "../../../codec/yaml/read-yaml.ts";
 import { type Result, allOk, failure, ok, sourceError } from "../../../model/diagnostic.ts";
-import { parseDuration } from "../../../model/duration.ts";
 import { emptyDefinition } from "../../resources/resource-documents.ts";
 import type { DefinitionDocument } from "../document-types.ts";
 import { deviceList, splitSelectors } from "../targets.ts";
 import type { calendarSchema } from "./calendar-schema.ts";
-import { CALENDAR_PREFIX, type Calendar, type Freeze, WEEKDAYS, WEEK_MS, type WeeklyWindow } from "./calendar-types.ts";
+import { CALENDAR_PREFIX, type Calendar, type Freeze } from "./calendar-types.ts";
 import { instantOf, isZone, readLocalTime } from "./local-time.ts";
+import { type Field, type Refuse, readWindow } from "./read-window.ts";
 
 type CalendarData = z.output<typeof calendarSchema>;
-type Field = readonly (string | number)[];
-type Refuse = (field: Field, message: string, expected: string) => Result<never>;
 
 const LOCAL_TIME = 'a date and time in the calendar\'s zone, without an offset, such as "2030-12-20T00:00"';
 
@@ -44,22 +42,10 @@ export function calendarDefinition(value: PositionedValue, data: CalendarData): 
     windows: windows.value.flat(),
     freezes: freezes.value,
     exceptionGroup: data.exceptions?.group,
+    exceptionRole: data.exceptions?.role,
     positionOf,
   };
   return ok({ ...emptyDefinition(value), name: CALENDAR_PREFIX + name, version: "1", calendar });
-}
-
-/** One for each of its days. */
-function readWindow(
-  written: NonNullable<CalendarData["windows"]>[number],
-  refuse: Refuse,
-): Result<readonly WeeklyWindow[]> {
-  const lengthMs = parseDuration(written.for);
-  if (lengthMs === undefined || lengthMs < 60_000 || lengthMs > WEEK_MS)
-    return refuse(["for"], `invalid length ${JSON.stringify(written.for)}`, "1m to 7d, such as 4h or 1h30m");
-  const [hour = 0, minute = 0] = written.from.split(":").map(Number);
-  const startMs = (hour * 60 + minute) * 60_000;
-  return ok(written.days.map((day) => ({ weekday: WEEKDAYS.indexOf(day), startMs, lengthMs })));
 }
 
 /** It covers both occurrences of a time that the clocks show twice. */

@@ -14,13 +14,21 @@ export interface Span {
   readonly until: number;
 }
 
-export interface WeeklyWindow {
+/** The first to fifth occurrence of a weekday in its month, or the last. */
+export type Week = number | "last";
+
+/** It starts on each such weekday, unless `weeks` or `day` limits it. */
+export interface CalendarWindow {
   /** 0 is Monday. */
   readonly weekday: number;
+  readonly weeks?: readonly Week[] | undefined;
+  /** A single local date, in days since 1970. */
+  readonly day?: number;
   /** The local time of its start, in milliseconds after midnight. */
   readonly startMs: number;
-  /** Elapsed time, also if the clocks change meanwhile. */
   readonly lengthMs: number;
+  /** The length is measured on the zone's clocks. Otherwise it is elapsed time, also if the clocks change meanwhile. */
+  readonly hasLocalEnd: boolean;
 }
 
 export interface Freeze extends Span {
@@ -33,9 +41,11 @@ export interface Calendar {
   readonly devices: readonly string[];
   readonly zone: string;
   /** None: any time outside the freezes. */
-  readonly windows: readonly WeeklyWindow[];
+  readonly windows: readonly CalendarWindow[];
   readonly freezes: readonly Freeze[];
   /** The group of the approval policy whose members may grant exceptions. */
   readonly exceptionGroup: string | undefined;
+  /** The role whose holders may grant them too. */
+  readonly exceptionRole: "admin" | undefined;
   readonly positionOf: (field: readonly (string | number)[]) => SourcePosition;
 }

@@ -335,6 +335,23 @@ describePeer("console", missingChromium, () => {
     expect([historyOf(first), writesTo(second)]).toEqual([["drained -", "- -"], []]);
   });
 
+  test("a freeze is on the overview, and an admin grants an exception on the page of a plan", async () => {
+    const [device] = await site.imported(["frozen1"]);
+    const body = { devices: ["frozen1"], until: "+1h", reason: "<b>stocktaking</b>" };
+    await apply(await site.planOf(await site.api.post("/freezes", body)));
+    const { plan, digest } = await mtuPlan("urgent", ["frozen1"]);
+    await approver.post(`/plans/${plan}/approve`, { digest });
+    await page.goto("");
+    await expectText(page.getByRole("main"), /frozen1: frozen until .*: <b>stocktaking<\/b>/u);
+    await page.goto(`plans/${plan}`);
+    await page.getByLabel("Reason, for the audit log").fill("INC-1");
+    await expectAccessible("exception");
+    await button("Grant an exception").click();
+    await expectState("applied");
+    await expectText(card("Activity"), /granted by approver1 until .*INC-1/u);
+    expect(mtuOn(device)).toBe("9000");
+  });
+
   describe("running history", () => runningTests(() => ({ site, page, apply })));
 
   // Last: the first user ends the unverified names that the other tests use.

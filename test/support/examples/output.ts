@@ -17,6 +17,7 @@ const VOLATILE: readonly (readonly [RegExp, string])[] = [
   [/\b[0-9a-f]{7,}\b/gu, "HASH"],
   [/\b\d{4}-\d\d-\d\d(?:[ T]\d\d:\d\d(?::\d\d(?:\.\d+)?)?Z?)?/gu, "TIME"],
   [/\b\d\d:\d\d:\d\dZ?/gu, "TIME"],
+  [/\b[A-Z][a-z]{2} \d\d? [A-Z][a-z]{2} \d{4} \d\d:\d\d [A-Z]+/gu, "TIME"],
   [/(?<=127\.0\.0\.1(?::| port ))\d+/gu, "PORT"],
   [/\b(?:\d+(?:\.\d+)? ?(?:ms|s|m|min) ago|just now)\b/gu, "RECENTLY"],
   [/\s+/gu, " "],

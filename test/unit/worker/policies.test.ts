@@ -94,6 +94,20 @@ test("case 303: neither a takeover nor a restart after it changes the policy", a
   expect(entries).toMatchObject([{ action: "policy.change", actor: "anna" }]);
 });
 
+test("a reload accepts one setting, for the next leader too, and no other that differs", async () => {
+  const { store, entries } = await newStore();
+  const lead = (server: string, approval: string, auth: string) =>
+    AcceptedPolicies.open(store, { server, digests: { approval, auth } });
+  const reload = { actor: "admin1", read: () => Promise.resolve({ digest: "new" }), use: () => undefined };
+  await lead("a", "old", "strict");
+  const policies = await lead("b", "old", "weak");
+  expect(await policies.reload("approval", reload)).toMatchObject({ changed: ["approval"] });
+  expect(policies.differing()).toEqual(["auth"]);
+  expect((await lead("b", "new", "weak")).differing()).toEqual(["auth"]);
+  expect((await lead("a", "new", "strict")).differing()).toEqual([]);
+  expect(entries).toMatchObject([{ action: "policy.change", actor: "admin1" }]);
+});
+
 test("a standby keeps its id, unless the running leader has the same", async () => {
   const folder = await newFolder();
   const cloned = await serverId(folder);

@@ -1,8 +1,7 @@
-/** A plan's requirement is fixed by its digest, so the plan is stale once labels or services would raise it. */
+/** A plan's requirement is fixed by its digest, so the plan is stale once the policy, labels or services would raise it. */
 import { digestOf } from "../../../../graph/canonical-json.ts";
 import { entriesFor, sharedDocument } from "../../../../graph/documents/shared-documents.ts";
 import type { PlanRecord } from "../../../../graph/journal/plan-record.ts";
-import { selectorLabels } from "../../../../model/device-selector.ts";
 import { type ApprovalPolicy, asksMore } from "../../../../plan/approval/approval-policy.ts";
 import { describeNeeds } from "../../../../plan/approval/approvals.ts";
 import { hasOwnerRules } from "../../../../plan/approval/team-consent.ts";
@@ -25,24 +24,24 @@ interface Remaining {
   readonly plan?: { readonly record: PlanRecord; readonly devices: readonly string[] };
 }
 
-/** The rules whose outcome can change while a plan is open. Undefined: none. */
-function variableRules(policy: ApprovalPolicy | undefined): ApprovalPolicy | undefined {
-  const rules = (policy?.rules ?? []).filter(
-    ({ owners, devices = [] }) => owners !== undefined || devices.some((each) => selectorLabels(each).length > 0),
-  );
-  return policy === undefined || rules.length === 0 ? undefined : { ...policy, author: "may-approve", rules };
+/** Undefined if it cannot ask more of an open plan than that plan's own requirement. */
+function demandingPolicy(policy: ApprovalPolicy | undefined): ApprovalPolicy | undefined {
+  if (policy === undefined || policy.isDefault) return undefined;
+  return policy.rules.length > 0 || policy.author === "may-not-approve" ? policy : undefined;
 }
 
 export async function requirementInputs({ store, approvalPolicy }: PolicyContext): Promise<string> {
-  if (variableRules(approvalPolicy) === undefined) return "";
-  return digestOf(JSON.stringify((await store.devices()).map(({ name, labels }) => [name, labels])));
+  const policy = demandingPolicy(approvalPolicy);
+  if (policy === undefined) return "";
+  const devices = policy.rules.some((rule) => rule.devices !== undefined) ? await store.devices() : [];
+  return digestOf(JSON.stringify([policy, devices.map(({ name, labels }) => [name, labels])]));
 }
 
 export async function raisedRequirement(
   context: PolicyContext,
   { body, plan: open }: Remaining,
 ): Promise<readonly Reason[]> {
-  const policy = variableRules(context.approvalPolicy);
+  const policy = demandingPolicy(context.approvalPolicy);
   if (policy === undefined || open === undefined) return [];
   const { record: plan, devices } = open;
   const { approval: fixed, direction } = plan;

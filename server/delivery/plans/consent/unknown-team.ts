@@ -23,7 +23,8 @@ export function refuseUnknownTeams(
     const team = teamOf(write);
     if (team === undefined || team === teamOf(stored.get(write.name)) || membersOf(policy, team) !== undefined)
       return [];
-    const remedy = "correct the team, or add the group to the file of approval.policy and restart the server";
+    const remedy =
+      "correct the team, or add the group to the file of approval.policy and run: tenure admin policy reload";
     return unknownTeam(policy, { service: write.name, team }, remedy);
   });
   if (errors.length > 0) throw refusal(errors);

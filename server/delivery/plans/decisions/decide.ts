@@ -30,6 +30,7 @@ import type { PlanRecord } from "../../../../graph/journal/plan-record.ts";
 import { readHeader } from "../../../base/stored/plan-document.ts";
 import { readInstant } from "../../../base/read-instant.ts";
 import { isOutOfSpace } from "../../../../graph/disk/free-space.ts";
+import { exceptionNotices } from "../../calendars/schedule-views.ts";
 import { rivalHoldWarning } from "../holds/rival-holds.ts";
 
 type Decision =
@@ -70,6 +71,7 @@ export async function approvePlan(
   const notices = [
     ...(approval?.author === "may-approve" ? [`policy ${approval.policy} lets authors approve their own plans`] : []),
     ...[...removing, ...(rival === undefined ? [] : [rival])].map((each) => `Warning: ${each}`),
+    ...(state === PlanState.held ? await exceptionNotices(context.store, view) : []),
   ];
   return {
     plan,

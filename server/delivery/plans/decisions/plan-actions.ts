@@ -16,6 +16,8 @@ import { type DecisionJudgement, judgeDecision } from "./judge-decision.ts";
 import { judgeApproval } from "./judge-approval.ts";
 import { type RetryScope, continuesProcedure, judgeRetry } from "../follow-ups/retry-scope.ts";
 import { refreshRefusal } from "../follow-ups/refresh-plan.ts";
+import { RequestError } from "../../../base/request-error.ts";
+import { judgeException } from "../../calendars/exceptions.ts";
 
 const ALLOWED: PlanAction = { allowed: true };
 
@@ -87,6 +89,10 @@ export async function planActions(
     revert: await withRole("revert", async () => {
       const refusal = await revertRefusal(store, view);
       return refusal === undefined ? withCredentialsRight("revert") : refused(refusal.body);
+    }),
+    except: await withRole("except", async () => {
+      const coverage = await unlessPruned(judgeException(context, view, { actor, caller }));
+      return coverage instanceof RequestError ? refused(coverage.body) : { allowed: coverage !== undefined };
     }),
   };
 }

@@ -1,8 +1,11 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { calendarWarnings } from "../../../../analysis/calendars/calendar-warnings.ts";
 import { nextOpenSpan, stateAt } from "../../../../analysis/calendars/open-times.ts";
 import { calendarWeakenings } from "../../../../analysis/calendars/weakening.ts";
+import { outdatedRules } from "../../../../analysis/calendars/zone-rules.ts";
+import { slotLines } from "../../../../plan/text/schedule-text.ts";
 import { type Calendar, WEEKDAYS } from "../../../../services/documents/calendars/calendar-types.ts";
 import { readServiceDocuments } from "../../../../services/documents/documents.ts";
 import { calendarJsonSchema } from "../../../support/schemas/service-schemas.ts";
@@ -81,6 +84,61 @@ describe("daylight saving time", () => {
   });
 });
 
+describe("a local end", () => {
+  const nightly = (from: string, to: string, zone = "America/New_York") => ({
+    zone,
+    windows: [{ days: WEEKDAYS, from, to }],
+  });
+  test.for([
+    ["holds when the clocks go forward", "2030-03-10", nightly("02:30", "04:00"), "2030-03-10T07:30 2030-03-10T08:00"],
+    ["holds when they go back", "2030-11-03", nightly("00:30", "04:00"), "2030-11-03T04:30 2030-11-03T09:00"],
+    [
+      "that is skipped comes with the jump",
+      "2030-03-10",
+      nightly("01:00", "02:30"),
+      "2030-03-10T06:00 2030-03-10T07:00",
+    ],
+    ["that is repeated is the first", "2030-11-03", nightly("00:00", "01:30"), "2030-11-03T04:00 2030-11-03T05:30"],
+    ["drops a window that is skipped", "2030-03-10", nightly("02:10", "02:50"), "2030-03-11T06:10 2030-03-11T06:50"],
+    [
+      "can be on the next day",
+      "2030-01-01T12:00Z",
+      nightly("22:00", "2:00", "UTC"),
+      "2030-01-01T22:00 2030-01-02T02:00",
+    ],
+    ["can be midnight", "2030-01-01T12:00Z", nightly("22:00", "24:00", "UTC"), "2030-01-01T22:00 2030-01-02T00:00"],
+  ] as const)("%s", ([, from, fields, expected]) => {
+    expect(nextWindow(from, fields)).toBe(expected);
+  });
+});
+
+describe("a monthly window", () => {
+  const on = (days: object, zone = "UTC") => ({ zone, windows: [{ ...days, from: "22:00", for: "4h" }] });
+  const tuesday = (...weeks: unknown[]) => on({ days: ["tue"], weeks });
+  const frozen = { ...tuesday(2), freezes: [{ from: "2030-01-01T00:00", to: "2030-01-20T00:00", reason: "r" }] };
+  test.for([
+    ["is on the second Tuesday", "2030-01-01", [tuesday(2)], "2030-01-08T22:00"],
+    ["waits for the next month", "2030-01-09T02:00Z", [tuesday(2)], "2030-02-12T22:00"],
+    ["is on the last of five", "2030-01-01", [tuesday("last")], "2030-01-29T22:00"],
+    ["is on the last of four", "2030-02-01", [tuesday("last")], "2030-02-26T22:00"],
+    ["skips months without a fifth", "2030-02-01", [tuesday(5)], "2030-04-30T22:00"],
+    ["takes several weeks", "2030-01-03", [tuesday(1, 3)], "2030-01-15T22:00"],
+    ["skips a freeze", "2030-01-01", [frozen], "2030-02-12T22:00"],
+    ["meets a weekly one", "2030-01-10", [tuesday(2), on({ days: ["tue"] })], "2030-02-12T22:00"],
+    [
+      "counts local dates",
+      "2030-01-01",
+      [on({ days: ["thu"], weeks: ["last"] }, "Pacific/Honolulu")],
+      "2030-02-01T08:00",
+    ],
+    ["can be a date years ahead", "2030-01-01", [on({ dates: ["2034-05-06", "2033-02-03"] })], "2033-02-03T22:00"],
+    ["is over after its last date", "2030-01-01", [on({ dates: ["2029-12-01"] })], undefined],
+    ["may never meet another", "2030-01-01", [tuesday(1), tuesday(2)], undefined],
+  ] as const)("%s", ([, from, calendars, expected]) => {
+    expect(nextWindow(from, ...calendars)?.split(" ")[0]).toBe(expected);
+  });
+});
+
 describe("the next window", () => {
   const sunday = (from: string) => ({ windows: [{ days: ["sun"], from, for: "4h" }] });
   const onlyFreeze = { windows: undefined, freezes: [YEAR_END] };
@@ -111,6 +169,17 @@ test.for([
   ["[sat]", "[saturday]", 5, "sat"],
   ["4h", "8d", 5, "invalid length"],
   ["4h", "4", 5, "duration"],
+  ["for: 4h", "for: 4h, to: 02:00", 5, "both an end and a length"],
+  [", for: 4h", "", 5, "no end"],
+  ["for: 4h", "to: 22:00", 5, "ends at its start"],
+  ["for: 4h", "to: 24:30", 5, "24:00"],
+  ["[sat]", "[sat], weeks: [6]", 5, "1 to 5, or last"],
+  ["[sat]", "[sat], weeks: [second]", 5, "1 to 5, or last"],
+  ["days: [sat]", "weeks: [1]", 5, "no day"],
+  ["[sat]", "[sat], dates: [2030-03-12]", 5, "cannot be combined"],
+  ["days: [sat]", "dates: [2030-02-30]", 5, "invalid date"],
+  ["freezes:", "exceptions: {}\nfreezes:", 6, "role: admin"],
+  ["freezes:", "exceptions: { role: operator }\nfreezes:", 6, "admin"],
   ["2030-12-20T00:00", "2030-02-30T00:00", 6, "invalid time"],
   ["2030-12-20T00:00", "2030-12-20T00:00Z", 6, "invalid time"],
   ["2031-01-06T00:00", "2031-01-06", 6, "invalid time"],
@@ -132,6 +201,11 @@ freezes: [{ from: 2030-12-20T00:00, to: 2031-01-06T00:00, reason: year end }]
 test.for([
   [{ windows: [{ days: ["sun"], from: "00:00", for: "2h" }], freezes: [YEAR_END, YEAR_END] }, []],
   [{ windows: [{ ...SATURDAY, for: "5h" }] }, ["it has new or longer windows on sat"]],
+  [{ windows: [{ ...SATURDAY, weeks: [1, "last"] }] }, []],
+  [{ windows: [{ dates: ["2030-01-05"], from: "23:00", for: "2h" }] }, []],
+  [{ windows: [{ dates: ["2030-01-06"], from: "23:00", for: "2h" }] }, ["it has new or longer windows on 2030-01-06"]],
+  [{ windows: [{ days: ["sat"], from: "22:00", to: "02:00" }] }, ["it has new or longer windows on sat"]],
+  [{ exceptions: { role: "admin" } }, ["admins may grant exceptions"]],
   [{ windows: undefined }, ["it no longer limits writes to windows"]],
   [{ zone: "Europe/Paris" }, ["its windows move from Europe/Berlin to Europe/Paris"]],
   [{ devices: ["r2"] }, ["it no longer covers r1"]],
@@ -142,4 +216,38 @@ test.for([
   const before = calendarOf({ freezes: [YEAR_END] });
   const after = calendarOf({ freezes: [YEAR_END], ...fields });
   expect(calendarWeakenings(before, after, inventory)).toEqual(expected);
+});
+
+test("a further week of the month weakens a monthly window", () => {
+  const monthly = (weeks: unknown[] | undefined) => calendarOf({ windows: [{ ...SATURDAY, weeks }] });
+  const weakened = (weeks: unknown[] | undefined) => calendarWeakenings(monthly([2, 4]), monthly(weeks), []).length;
+  expect([[2], [4, 2], [2, 3], ["last"], undefined].map(weakened)).toEqual([0, 0, 1, 1, 1]);
+});
+
+test.for([
+  [{}, "2029a", []],
+  [{ exceptions: undefined }, "2029a", ["calendar-no-exceptions"]],
+  [{}, "2028f", ["zone-rules-outdated"]],
+  [{ zone: "UTC" }, "2020a", []],
+  [{ windows: [{ dates: ["2029-06-01"], from: "22:00", to: "23:00" }] }, "2029a", ["calendar-no-effect"]],
+] as const)("the warnings about %j with the zone rules %s", ([fields, zoneRules, expected]) => {
+  const calendar = calendarOf({ exceptions: { role: "admin" }, ...fields });
+  const devices = [{ name: "r1", labels: { role: "core" } }];
+  const warnings = calendarWarnings(calendar, { devices, groups: [], now: Date.parse("2030-06-01"), zoneRules });
+  expect(warnings.map(({ code }) => code)).toEqual(expected);
+});
+
+test("outdated rules are reported for the zones whose rules can change", () => {
+  const rules = { version: "2028c", now: Date.parse("2030-01-01") };
+  expect(outdatedRules(["UTC", "America/Vancouver"], rules)).toMatch(/\(2028c\).* times in America\/Vancouver may/u);
+  expect(outdatedRules(["UTC", "Etc/GMT+5"], rules)).toBeUndefined();
+});
+
+test("a window is shown in the calendar's zone, and once in each zone whose times differ", () => {
+  const times = { from: "2030-01-12T21:00Z", until: "2030-01-13T01:00Z", isOpen: false };
+  const zones = ["Europe/Berlin", "Europe/Paris", "America/New_York"];
+  expect(slotLines({ devices: ["r1"], deviceCount: 1, calendars: ["core"], ...times, zones })).toEqual([
+    "r1: from Sat 12 Jan 2030 22:00 CET until Sun 13 Jan 2030 02:00 CET (calendar core)",
+    "  that is from Sat 12 Jan 2030 16:00 EST until Sat 12 Jan 2030 20:00 EST",
+  ]);
 });

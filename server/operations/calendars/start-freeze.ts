@@ -1,0 +1,59 @@
+/** `tenure freeze`: each freeze gets a calendar of its own, so that it changes nobody's file and no other freeze. */
+import type { StartedSubmission } from "../../../contract/api/common.ts";
+import type { StartFreezeRequest } from "../../../contract/api/freezes/requests.ts";
+import { LATEST_TIME, isOldStart } from "../../../plan/approval/approval-window.ts";
+import { spanText } from "../../../plan/text/schedule-text.ts";
+import { appointmentText } from "../../../plan/text/time-text.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
+import type { Span } from "../../../services/documents/calendars/calendar-types.ts";
+import { readingAt } from "../../../services/documents/calendars/local-time.ts";
+import { newSubmission } from "../../base/new-id.ts";
+import { readTime } from "../../base/read-instant.ts";
+import { badRequest } from "../../base/request-error.ts";
+import { findDevices } from "../../inventory/devices/find-device.ts";
+import type { RequestContext } from "../../inventory/request-context.ts";
+import { planCalendar } from "./plan-calendar.ts";
+
+const MINUTE_MS = 60_000;
+
+export async function startFreeze(
+  context: RequestContext,
+  request: StartFreezeRequest,
+  actor: string,
+): Promise<StartedSubmission> {
+  const { store, timeZone: zone } = context;
+  const { reason, comment } = request;
+  const devices = [...new Set(request.devices)];
+  await findDevices(store, devices);
+  const { from, until } = readSpan(request, zone);
+  const ids = newSubmission();
+  const calendar = {
+    kind: "calendar",
+    name: ids.plan.replace(/^p-/u, "freeze-"),
+    devices,
+    zone,
+    freezes: [{ from: localText(from, zone), to: localText(until, zone), reason }],
+    exceptions: { role: "admin" },
+  };
+  const times = spanText({ from: request.from === undefined ? undefined : from, until }, zone);
+  const { title = `freeze ${namesText(devices)} ${times}` } = request;
+  return planCalendar(context, calendar, { actor, title, comment, ids });
+}
+
+/** In whole minutes, which cover the requested time. */
+function readSpan(request: StartFreezeRequest, zone: string): Span {
+  const now = Date.now();
+  const from = request.from === undefined ? now : readTime(request.from, { zone, now, near: { after: now } });
+  const until = readTime(request.until, { zone, now, near: { after: Math.max(from, now) } });
+  const end = `--until ${appointmentText(until, zone)}`;
+  if (isOldStart(from, now))
+    throw badRequest(`--from ${appointmentText(from, zone)} is long past; omit it to start now`);
+  if (until <= now) throw badRequest(`${end} is in the past`);
+  if (until <= from) throw badRequest(`${end} is not later than --from ${appointmentText(from, zone)}`);
+  if (until > LATEST_TIME) throw badRequest(`${end} is after the year 2099`);
+  return { from: Math.floor(from / MINUTE_MS) * MINUTE_MS, until: Math.ceil(until / MINUTE_MS) * MINUTE_MS };
+}
+
+function localText(time: number, zone: string): string {
+  return new Date(readingAt(time, zone)).toISOString().slice(0, 16);
+}
