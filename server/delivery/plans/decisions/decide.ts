@@ -26,6 +26,7 @@ import { type Refusal, refusal } from "./refusal.ts";
 import { namesText } from "../../../../plan/text/value-text.ts";
 import type { PlanView } from "../../../../graph/reads.ts";
 import { isOutOfSpace } from "../../../../graph/disk/free-space.ts";
+import { exceptionNotices } from "../../calendars/schedule-views.ts";
 import { rivalHoldWarning } from "../holds/rival-holds.ts";
 import { readTimes } from "../../changes/read-window.ts";
 import { digestForChange, whyNotLasting } from "./change-approval.ts";
@@ -76,6 +77,7 @@ export async function approvePlan(
   const notices = [
     ...(approval?.author === "may-approve" ? [`policy ${approval.policy} lets authors approve their own plans`] : []),
     ...[...removing, ...(rival === undefined ? [] : [rival])].map((each) => `Warning: ${each}`),
+    ...(state === PlanState.held ? await exceptionNotices(context.store, view) : []),
   ];
   return {
     plan,
