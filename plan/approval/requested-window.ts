@@ -8,12 +8,18 @@ export type RequestedWindow = NonNullable<PlanHeader["window"]>;
 /** The length of a window that has only a start. Without an end, Saturday night's change could run on Monday morning. */
 export const DEFAULT_WINDOW_MS = 4 * 3_600_000;
 
-export function timesOf({ at, until }: RequestedWindow): { readonly at: number | undefined; readonly until: number } {
+/** As the API gives it. */
+interface ShownWindow {
+  readonly at?: string | undefined;
+  readonly until: string;
+}
+
+export function timesOf({ at, until }: ShownWindow): { readonly at: number | undefined; readonly until: number } {
   return { at: at === undefined ? undefined : Date.parse(at), until: Date.parse(until) };
 }
 
 /** `from Sat 12 Jan 2030 22:00 CET until Sun 13 Jan 2030 02:00 CET`. */
-export function requestedText(window: RequestedWindow, zone: string): string {
+export function requestedText(window: ShownWindow, zone: string): string {
   const { at, until } = timesOf(window);
   return `${at === undefined ? "" : `from ${appointmentText(at, zone)} `}until ${appointmentText(until, zone)}`;
 }

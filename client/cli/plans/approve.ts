@@ -62,7 +62,7 @@ async function waitingPlan(session: Session, named: PlanDetail): Promise<PlanDet
   const { plans, plan: currentId } = named.change;
   const current = currentId === named.plan ? named : await fetchDetail(session, currentId);
   const step = current.procedure?.steps.find(({ state, plan }) => state === "waiting" && plan !== undefined)?.plan;
-  const other = step ?? plans.findLast(({ state }) => state === PlanState.waiting)?.plan;
+  const other = step ?? plans.filter(({ state }) => state === PlanState.waiting).at(-1)?.plan;
   return current.state === PlanState.waiting || other === undefined ? current : fetchDetail(session, other);
 }
 

@@ -5,7 +5,10 @@ export const revisionNumber = z.coerce.number<number>().int().min(0);
 
 export const revisionQuery = z.object({
   revision: revisionNumber.optional().describe("The default is the newest."),
-  at: z.string().optional().describe("A time with an offset, or in the server's zone. Selects the newest revision at or before it."),
+  at: z
+    .string()
+    .optional()
+    .describe("A time with an offset, or in the server's zone. Selects the newest revision at or before it."),
 });
 export type RevisionQuery = Output<typeof revisionQuery>;
 

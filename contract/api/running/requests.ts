@@ -6,7 +6,10 @@ const limit = z.coerce.number<number>().int().min(1).max(1000).default(100);
 
 const versionQuery = z.object({
   version: versionNumber.optional().describe("The default is the latest."),
-  at: z.string().optional().describe("A time with an offset, or in the server's zone. Selects the latest version read at or before it."),
+  at: z
+    .string()
+    .optional()
+    .describe("A time with an offset, or in the server's zone. Selects the latest version read at or before it."),
 });
 export type VersionQuery = Output<typeof versionQuery>;
 
