@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { expect } from "vitest";
 import { type Lab, startLab } from "./lab.ts";
-import { type Output, PLAN_ID, matchOutput } from "./output.ts";
+import { type Output, PLAN_ID, asOnTerminal, matchOutput } from "./output.ts";
 import { type Session, sessionsOf } from "./steps.ts";
 
 const ADDED = ["tenure init", "tenure inventory load lab.csv"];
@@ -19,7 +19,7 @@ const START_STATES: Readonly<Record<string, readonly string[]>> = {
     "tenure discover '*' --out network/services",
     "git add . && git commit -m 'Adopt the network'",
     "tenure service put network/ --origin net/network --adopt",
-    "tenure approve PLAN --digest DIGEST",
+    "tenure approve PLAN",
   ],
 };
 
@@ -85,9 +85,13 @@ class Plans {
     for (const [index, id] of (onPage.match(PLAN_ID) ?? []).entries()) this.#ids.set(id, ids[index]);
   }
 
-  /** `PLAN`, and an id that the page has not shown, mean the latest plan. */
+  /**
+   * `PLAN`, and an id that the page has not shown, mean the latest plan.
+   * The lab has no terminal, so `tenure approve` gets the printed digest in place of the answer "y".
+   */
   resolved(command: string): string {
     return command
+      .replace(/\btenure approve (?:PLAN|p-[a-z0-9]{8})\b(?!.*--digest)/gu, "$& --digest DIGEST")
       .replace(/\b(?:PLAN|p-[a-z0-9]{8})\b/gu, (id) => this.#ids.get(id) ?? this.#latest)
       .replace(/(?<=(p-[a-z0-9]{8}) .*--digest )\w+/gu, (_, id) => this.#digests.get(id) ?? "");
   }
@@ -114,7 +118,7 @@ function describe({ line, command, output }: Difference): string {
 function rewritten(page: string, differences: readonly Difference[]): string {
   const lines = page.split("\n");
   for (const { line, shown, output } of differences.toReversed()) {
-    const printed = output.out === "" ? output.err : output.out;
+    const printed = asOnTerminal(output.out === "" ? output.err : output.out);
     lines.splice(line - 1, shown.length, ...(printed === "" ? [] : printed.trimEnd().split("\n")));
   }
   return lines.join("\n");

@@ -23,8 +23,13 @@ const VOLATILE: readonly (readonly [RegExp, string])[] = [
   [/\s+/gu, " "],
 ];
 
+/** On a terminal, `tenure approve` asks, so Tenure prints the command without a digest. */
+export function asOnTerminal(text: string): string {
+  return text.replace(/(?<=\btenure approve p-[a-z0-9]{8}) --digest [0-9a-f]+/gu, "");
+}
+
 function masked(line: string): string {
-  return VOLATILE.reduce((text, [pattern, mask]) => text.replace(pattern, mask), line).trim();
+  return VOLATILE.reduce((text, [pattern, mask]) => text.replace(pattern, mask), asOnTerminal(line)).trim();
 }
 
 const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/gu, "\\$&");
