@@ -15,6 +15,7 @@ if (process.env["UPDATE_HISTORIES"] === "1") await recordHistories();
 const OLD_BRANCHES: Readonly<Record<keyof typeof PATCHES, string>> = {
   "admit-start": "add-device",
   "admit-decision": "plan-and-apply-held-rejected",
+  "all-unreachable": "plan-and-apply-first-unreachable",
   "final-phase": "change-service-plan",
   "full-batches": "apply-transaction-small-batches",
   "one-loop": "plan-and-apply-per-device-by-signal",

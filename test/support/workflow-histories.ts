@@ -6,9 +6,11 @@
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
 import type { Client } from "@temporalio/client";
 import { historyToJSON } from "@temporalio/common/lib/proto-utils.js";
 import { ApplicationFailure } from "@temporalio/common";
+import { FailureType } from "../../contract/failure.ts";
 import { Message } from "../../contract/messages.ts";
 import { TaskQueue } from "../../contract/temporal/task-queue.ts";
 import { type PlanAndApplyInput, WorkflowName } from "../../contract/workflows.ts";
@@ -376,6 +378,18 @@ const stateReports: Case = async (environment) => {
   return { "apply-transaction-state-report": "apply/report", "roll-out-state-compared-again": "rollout/again" };
 };
 
+const unreachable: Case = async (environment) => {
+  const { world } = environment;
+  const fail = () => {
+    throw ApplicationFailure.nonRetryable("no route", FailureType.unreachable);
+  };
+  world.device("down-r1").next("plan", fail);
+  world.device("down-r2").next("plan", () => pause(2000).then(fail));
+  const handle = await environment.startPlan(planInput({ name: "down", devices: ["r1", "r2"] }));
+  await handle.result().catch(() => undefined);
+  return { "plan-and-apply-all-unreachable": "plan/down" };
+};
+
 const others: Case = async (environment) => {
   const { client, world } = environment;
   const run = (name: string, workflowId: string, input: object) =>
@@ -458,5 +472,6 @@ const cases: readonly Case[] = [
   missedWindows,
   carried,
   stateReports,
+  unreachable,
   others,
 ];
