@@ -58,7 +58,7 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
       load: async () => (await import("./system/programs.ts")).addUp,
     },
     {
-      words: { status: "Show open plans, locks and device sync status" },
+      words: { status: "Show unfinished changes, freezes and device sync status" },
       load: async () => (await import("./system/status.ts")).addStatus,
     },
     {
@@ -129,7 +129,7 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
       load: async () => (await import("./services/pool.ts")).addPool,
     },
     {
-      words: { plan: "Create, review, approve and follow plans" },
+      words: { plan: "Show, revert, retry or cancel a change; plan a fix of drift" },
       load: async () => (await import("./plans/plan.ts")).addPlan,
     },
     {
@@ -247,12 +247,12 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
   "Short forms of admin commands": ADMIN,
 };
 
-/** The commands of the short help. */
+/** The short help: the commands of a team's first month. */
 const EVERYDAY: Readonly<Record<string, readonly string[]>> = {
-  Start: ["demo", "init", "simulate", "up"],
-  "Adopt a network": ["device", "inventory", "import", "discover"],
-  "Change it": ["service", "set", "plan", "rollback"],
-  "Inspect it": ["status", "show", "search", "drift", "compliance", "history"],
+  Start: ["demo", "init", "up", "user", "login", "console"],
+  "Adopt a network": ["device", "inventory", "import", "export", "discover"],
+  "Change it": ["load", "set", "service", "approve", "plan", "freeze"],
+  "Inspect it": ["status", "changes", "show", "search", "drift", "compliance", "history"],
 };
 
 export function addEverydaySummaries(program: Command): void {

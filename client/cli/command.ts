@@ -32,7 +32,18 @@ export interface CommandSpec<Options> {
 }
 
 /** In the order of help, which shows the common options before them. */
-const OPTION_GROUPS = ["Health check", "Rollout", "Repair", "Override", "SSH", "TLS", "YANG", "Session"] as const;
+const OPTION_GROUPS = [
+  "Output",
+  "List order",
+  "Health check",
+  "Rollout",
+  "Repair",
+  "Override",
+  "SSH",
+  "TLS",
+  "YANG",
+  "Session",
+] as const;
 
 export function optionGroup(name: (typeof OPTION_GROUPS)[number], options: readonly Option[]): readonly Option[] {
   return options.map((each) => each.helpGroup(`${name} options:`));

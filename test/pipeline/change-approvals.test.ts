@@ -168,6 +168,13 @@ describe("in Berlin, from Tuesday 1 January 2030", () => {
     expect(refused).toMatchObject({ code: 2, text: expect.stringContaining(message) });
   });
 
+  test("a read at a time that is none is a usage error", async () => {
+    expect(await lab.tenure("show h --at lately")).toMatchObject({
+      code: 2,
+      text: expect.stringContaining("not a time"),
+    });
+  });
+
   test("Saturday's changes survive other work, and a window that has ended moves on by a week", async () => {
     const [device, , drained] = await site.imported(["i", "j", "k"]);
     const shown = await planAt("i", "--at", "sat 22:00", "--until", "02:00");

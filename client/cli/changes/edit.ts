@@ -4,7 +4,7 @@ import type { EditRequest } from "../../../contract/api/changes/requests.ts";
 import { readTextFile } from "../../text-file.ts";
 import { type ChangeFlags, changeFlags, changeOptions, followChange } from "./change.ts";
 import type { ExitCode } from "../exit-code.ts";
-import { type CliRun, type CommandCall, addCommand, argument, option, repeated } from "../command.ts";
+import { type CliRun, type CommandCall, addCommand, argument, option, optionGroup, repeated } from "../command.ts";
 import { joinPath } from "../path-arguments.ts";
 import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
@@ -30,10 +30,12 @@ export function addEdit(program: Command, cli: CliRun): void {
     ],
     options: [
       option("--secret-ref <ref>", "read the value on the server: env:NAME, file:/PATH or command:/PATH"),
-      option("--first", "place the entry first in its user-ordered list").conflicts(["last", "before", "after"]),
-      option("--last", "place it last").conflicts(["before", "after"]),
-      option("--before <key>", "place it before this entry; several keys as {KEY: VALUE, ..}").conflicts("after"),
-      option("--after <key>", "place it after this entry"),
+      ...optionGroup("List order", [
+        option("--first", "place the entry first in its user-ordered list").conflicts(["last", "before", "after"]),
+        option("--last", "place it last").conflicts(["before", "after"]),
+        option("--before <key>", "place it before this entry; several keys as {KEY: VALUE, ..}").conflicts("after"),
+        option("--after <key>", "place it after this entry"),
+      ]),
       ...changeFlags(),
     ],
     run: (call) => {

@@ -95,7 +95,7 @@ export function savedPlanDisplay(saved: SavedPlan, extent: Extent = {}): Display
   const cut = abridged("FILE", extent);
   const whole = reviewDocuments(saved, cut);
   const body = extent.full ? whole : briefReview(whole, "tenure plan show FILE --full");
-  const state = [`${createdText(saved)} Saved copy.`];
+  const state = [`${createdText(saved, saved.header.window)} Saved copy.`];
   return {
     plan: saved.plan,
     digest: saved.digest,

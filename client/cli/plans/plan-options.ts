@@ -21,15 +21,17 @@ export const reviewFlags = (): readonly Option[] => [
   ...windowFlags(),
   option("--apply", "show the plan, then ask for approval").conflicts(["preview", "record", "wait", "json"]),
   option("--title <text>", "title of the plan (default: a summary of the change)"),
-  option("--full", "list every service, node and warning that is otherwise counted"),
-  choice("--as <form>", "how to show the plan", ["text", "markdown"]).conflicts(["preview", "record"]),
+  ...optionGroup("Output", [
+    option("--full", "list every service, node and warning that is otherwise counted"),
+    choice("--as <form>", "how to show the plan", ["text", "markdown"]).conflicts(["preview", "record"]),
+  ]),
 ];
 
 export const permissionFlags = (): readonly Option[] => [
   ...reviewFlags(),
   ...optionGroup("Override", [
     option("--next-credentials <ref>", "for a change of Tenure's own login: verify with these, then keep them"),
-    option("--allow-unrelated", "apply even if unrelated configuration changed since the plan"),
+    option("--allow-unrelated", "let `plan approve` apply even if unrelated configuration has changed"),
     option("--allow-unmatched-lines", "allow CLI lines with no known undo on devices with no automatic rollback"),
     option("--allow-management-path", "allow changes to management access on devices with no automatic rollback"),
     repeated("--allow-delete-unmanaged <path>", "allow deleting this unmanaged node with its parent, may be repeated"),

@@ -19,6 +19,8 @@ import { peopleText, shownTitle } from "../../../contract/attribution.ts";
 import { stateReportLines } from "../../../plan/state/state-text.ts";
 import { slotLines } from "../../../plan/text/schedule-text.ts";
 import { type ProcedureStatus, statusLines } from "../../../plan/procedure/procedure-status.ts";
+import { requestedText } from "../../../plan/approval/requested-window.ts";
+import { shownZone } from "../output/zone.ts";
 import { canApprove } from "./next-steps.ts";
 
 const WIDTHS = { title: 36, devices: 16 };
@@ -69,21 +71,20 @@ export function decisionText({ plan, state, waitsFor }: DecisionAnswer): string 
   return `Plan ${plan} is ${state === PlanState.waiting ? "waiting:" : `${state}, waiting for`} ${waitsFor}.`;
 }
 
-export function createdText({
-  author,
-  requestedBy,
-  agent,
-  opened,
-}: Pick<PlanSummary, "author" | "requestedBy" | "agent" | "opened">): string {
-  return `Created by ${peopleText(author, { requestedBy, agent })}, ${timeText(opened)}.`;
+export function createdText(
+  { author, requestedBy, agent, opened }: Pick<PlanSummary, "author" | "requestedBy" | "agent" | "opened">,
+  window: PlanDetail["requestedWindow"],
+): string {
+  const when = window === undefined ? timeText(opened) : `to be applied ${requestedText(window, shownZone())}`;
+  return `Created by ${peopleText(author, { requestedBy, agent })}, ${when}.`;
 }
 
-/** The facts outside the digest. Comments are quoted, so that none reads as a fact. */
+/** The window, and the facts outside the digest. Texts of people are quoted, so that none reads as a fact. */
 export function stateLines(plan: PlanDetail): readonly string[] {
   const until = plan.state === PlanState.held ? undefined : plan.window?.until;
+  const created = createdText(plan, plan.requestedWindow);
   return [
-    plan.state === PlanState.waiting ? `${createdText(plan)} ${stateText(plan)}` : createdText(plan),
-    ...(plan.comment === undefined ? [] : [`Comment: ${JSON.stringify(plan.comment)}`]),
+    plan.state === PlanState.waiting ? `${created} ${stateText(plan)}` : created,
     ...(shownTitle(plan) === plan.title ? [] : [`Summary: ${JSON.stringify(plan.title)}`]),
     ...(plan.commit?.pullRequest === undefined ? [] : [`Pull request: ${plan.commit.pullRequest.url}`]),
     ...(plan.commit === undefined ? [] : [`Commit: ${commitText(plan.commit)}`]),
@@ -122,7 +123,7 @@ function stateText({ state, waitsFor, since, approvals }: PlanDetail): string {
   if (state !== PlanState.waiting) return `State: ${state}, waiting for ${waitsFor}.`;
   return approvals.some(({ kind }) => kind === "approval")
     ? `Waiting for approval: ${waitsFor}.`
-    : "Waiting for approval.";
+    : `It needs ${waitsFor}.`;
 }
 
 function byText(decision: NonNullable<PlanDetail["rejection"]>): string {

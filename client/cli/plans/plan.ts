@@ -35,7 +35,7 @@ interface ApproveOptions extends StartFlags {
 }
 
 export function addPlan(program: Command, cli: CliRun): void {
-  const plan = program.command("plan").description("Create, review, approve and follow plans");
+  const plan = program.command("plan").description("Show, revert, retry or cancel a change; plan a fix of drift");
 
   addCommand<CreateOptions>(plan, cli, {
     usage: "create",

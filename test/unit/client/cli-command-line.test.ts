@@ -71,9 +71,10 @@ test.each(VERBS)("%s --help explains itself with examples, on stdout", async (ve
   expect(out).toContain("--json");
 });
 
-test("--help has the everyday commands in 40 lines, and leads to the others", async () => {
+test("--help has the commands of a first month in 45 lines, and leads to the others", async () => {
   const { out } = await tenure("--help");
-  expect(out.split("\n").length).toBeLessThanOrEqual(40);
+  expect(out.split("\n").length).toBeLessThanOrEqual(45);
+  for (const name of ["load", "approve", "changes", "freeze"]) expect(out).toContain(`\n  ${name} `);
   expect(out).toMatch(/^ {2}service +Put.*tenure --help --all/msu);
   expect(out).not.toMatch(/^ {2}(backup |\w+ *$)/mu);
   expect((await tenure("help")).out).toBe(out);
@@ -91,7 +92,7 @@ test.each(["backup x", "check", "journal verify", "graph rebuild", "store move",
 );
 
 test.each([
-  ["service put", ["Health check", "Rollout", "Repair", "Override"]],
+  ["service put", ["Output", "Health check", "Rollout", "Repair", "Override"]],
   ["device set", ["SSH", "TLS", "YANG", "Session"]],
 ])("%s lists its common options before the groups", async (verb, groups) => {
   const { out } = await tenure(...verb.split(" "), "--help");
@@ -127,7 +128,6 @@ test.each([
   ["names beside --all", ["drift", "r1", "--all"]],
   ["a rejection without a reason", ["plan", "reject", "p-abcdefgh"]],
   ["a revision that is no number", ["diff", "one", "2"]],
-  ["a time that is none", ["show", "r1", "--at", "yesterday"]],
   ["a time without offset", ["history", "prune", "--before", "2030-01-31"]],
   ["an option that is no number", ["show", "r1", "--revision", "one"]],
 ])("%s is a usage error: exit code 2, said on stderr", async (_name, argv) => {
