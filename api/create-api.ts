@@ -123,7 +123,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   requireDeclarations(app);
   if (variable("TENURE_CHECK_REPLIES") === "1") checkReplies(app);
   gateOnClaim(app, store.claim);
-  addIdentity(app, store, options);
+  addIdentity(app, store, options, context.timeZone);
   auditRequests(app, store.audit, logger);
   gateOnGraph(app, store);
   gateOnLoss(app, store);

@@ -2,6 +2,7 @@
 import { DateTime } from "luxon";
 import { parseDuration } from "../../model/duration.ts";
 import { exactInstants, readLocalTime, readingAt } from "../../services/documents/calendars/local-time.ts";
+import { zoneName } from "../../plan/text/time-text.ts";
 
 export interface TimeContext {
   readonly zone: string;
@@ -20,23 +21,50 @@ const DAYS_FROM_NOW = new Map([
 ]);
 const DAY_MS = 86_400_000;
 
+/** The time of day, and the name of a zone after it, as Tenure prints it: `22:00 cet`, `22:00 utc+5:45`, `22:00:00z`. */
+const NAMED_ZONE = /^(.*:\d\d(?:\.\d{3})?) ?(z|[a-z]{3,5}|utc[+-][\d:]+)$/u;
+
 /** Epoch milliseconds, or the problem as a string. A time with an offset is not read here. */
 export function readTypedTime(typed: string, context: TimeContext): number | string {
-  const text = typed.trim().toLowerCase().replace(/\s+/gu, " ");
+  const text = typed
+    .toLowerCase()
+    .replace(/[\s,]+/gu, " ")
+    .trim();
   if (text === "now") return context.now;
   const duration = /^[+-]/u.test(text) ? parseDuration(text.slice(1)) : undefined;
   if (duration !== undefined) return context.now + (text.startsWith("+") ? duration : -duration);
-  const reading = datedReading(text) ?? relativeReading(text, context);
+
+  const [, local = text, name] = NAMED_ZONE.exec(text) ?? [];
+  const isUtc = name === "utc" || name === "z";
+  const zone = isUtc ? "UTC" : context.zone;
+  const reading = datedReading(local) ?? printedReading(local) ?? relativeReading(local, { ...context, zone });
   if (reading === undefined) return `${typed} is not a time; write it like ${FORMS}`;
-  const [first, second] = exactInstants(reading, context.zone);
-  if (first === undefined) return `${typed} does not exist in ${context.zone}, because the clocks go forward`;
-  return second === undefined ? first : `${typed} occurs twice in ${context.zone}; give its date and offset`;
+  const instants = exactInstants(reading, zone);
+  const [first, second] = instants;
+  if (first === undefined) return `${typed} does not exist in ${zone}, because the clocks go forward`;
+  if (name === undefined || isUtc)
+    return second === undefined ? first : `${typed} occurs twice in ${zone}; give its date and offset`;
+  // Abbreviations are ambiguous, so only the team's own are known.
+  const named = instants.find((time) => zoneName(time, zone).toLowerCase() === name);
+  return (
+    named ??
+    `${typed}: the team's zone ${zone} has ${zoneName(first, zone)} then; omit the zone, or give a date and an offset`
+  );
 }
 
 /** A reading is what the zone's clocks show, as milliseconds. A date alone means its midnight. */
 function datedReading(text: string): number | undefined {
-  const [, date, hour = "00", rest = ":00"] = /^(\d{4}-\d\d-\d\d)(?:[t ](\d\d?)(:\d\d(?::\d\d)?))?$/u.exec(text) ?? [];
-  return date === undefined ? undefined : readLocalTime(`${date} ${hour.padStart(2, "0")}${rest}`);
+  const match = /^(\d{4}-\d\d-\d\d)(?:[t ](\d\d?)(:\d\d(?::\d\d)?)(?:(?<=:\d\d:\d\d)\.(\d{3}))?)?$/u.exec(text);
+  const [, date, hour = "00", rest = ":00", milliseconds = "0"] = match ?? [];
+  const reading = date === undefined ? undefined : readLocalTime(`${date} ${hour.padStart(2, "0")}${rest}`);
+  return reading === undefined ? undefined : reading + Number(milliseconds);
+}
+
+/** `sat 12 jan 2030 22:00`, as Tenure prints a window. A weekday must agree with the date. */
+function printedReading(text: string): number | undefined {
+  const format = /^\d/u.test(text) ? "d MMM yyyy H:mm" : "EEE d MMM yyyy H:mm";
+  const time = DateTime.fromFormat(text, format, { zone: "utc", locale: "en-US" });
+  return time.isValid ? time.toMillis() : undefined;
 }
 
 /** A day without a time is its midnight, which is natural only for the start of a report. */

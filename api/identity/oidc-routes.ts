@@ -11,6 +11,7 @@ import { CookieStore } from "./cookie-store.ts";
 import type { IdentityContext } from "./guard.ts";
 import { type LoginAttempt, OidcClient } from "./oidc-client.ts";
 import { OIDC_ISSUER } from "../../contract/decision-source.ts";
+import { timestampText } from "../../plan/text/time-text.ts";
 
 type PendingLogin = OidcLoginQuery & { readonly attempt: LoginAttempt };
 
@@ -18,6 +19,7 @@ export function addOidcRoutes(
   app: FastifyInstance,
   users: UserDirectory,
   { settings, sessions }: IdentityContext,
+  zone: string,
 ): void {
   const client = settings.oidc && new OidcClient(settings.oidc);
   // Lax, because the callback is a navigation from the provider's site.
@@ -57,7 +59,8 @@ export function addOidcRoutes(
         issuers,
       });
       request.audit = { ...request.audit, credential: { kind: "token", id, issuers } };
-      return `Signed in as ${name} until ${expires}. Paste this token into tenure login:\n\n${token}\n`;
+      const until = timestampText(Date.parse(expires), zone);
+      return `Signed in as ${name} until ${until}. Paste this token into tenure login:\n\n${token}\n`;
     }
     const id = `c-${randomBytes(6).toString("hex")}`;
     request.audit = { ...request.audit, credential: { kind: "session", id, issuers } };

@@ -23,6 +23,7 @@ export function addIdentity(
   app: FastifyInstance,
   { users, audit }: GraphStore,
   options: ServerTokens & { readonly auth?: AuthSettings },
+  zone: string,
 ): void {
   const settings = options.auth ?? DEFAULT_AUTH;
   const lifetimeMs = settings.sessionLifetime;
@@ -33,9 +34,9 @@ export function addIdentity(
   };
   guardRequests(app, context);
   addSessionRoutes(app, context);
-  addOidcRoutes(app, users, context);
+  addOidcRoutes(app, users, context, zone);
   addUserRoutes(app, users);
-  route(app, "GET /v1/audit", ({ query }) => queryAudit(audit, query));
+  route(app, "GET /v1/audit", ({ query }) => queryAudit(audit, query, zone));
 }
 
 function addSessionRoutes(app: FastifyInstance, { authenticator, sessions, settings }: IdentityContext): void {

@@ -77,7 +77,7 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext, ci:
 
   route(app, "POST /v1/plans/:plan/approve", async ({ params, body, actor, request }) => {
     await refuseUnknownPlan(store, params.plan, request);
-    const approval = await inStatedWindow(store, await ci.jobs(), params.plan, body);
+    const approval = await inStatedWindow(context, await ci.jobs(), params.plan, body);
     return approvePlan(context, params.plan, approval, { approver: actor, ...source(request) });
   });
   route(app, "POST /v1/plans/:plan/apply", ({ params, body: { comment, waitForDevices }, actor }) =>

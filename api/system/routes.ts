@@ -43,7 +43,7 @@ export function addSystemRoutes(
 ): void {
   const { logger, webhooks = [], upkeep = () => [], losses = new LossService(context, logger) } = options;
   const monitor = options.monitor ?? emptyMonitor();
-  monitor.alerts.add(() => lossAlerts(context.store));
+  monitor.alerts.add(() => lossAlerts(context.store, context.timeZone));
   monitor.alerts.add(() => temporalAlerts(context));
   monitor.alerts.add(async () => unmatchedRuleAlerts(context.approvalPolicy, await context.store.devices()));
   monitor.alerts.add(() => missedWindowAlerts(context));

@@ -9,6 +9,8 @@ export interface TransactionTiming {
   readonly reserveMs: number;
   /** Time after which a silent worker counts as dead. Default: 10 s. */
   readonly heartbeatMs?: number | undefined;
+  /** The team's time zone, for the deadlines in messages. Default: UTC. */
+  readonly zone?: string | undefined;
 }
 export const DEFAULT_TIMING: TransactionTiming = { confirmWindowMs: 600_000, reserveMs: 120_000 };
 

@@ -100,7 +100,7 @@ export function windowRefusal(request: WindowRequest, context: WindowContext): s
 }
 
 /** Empty for a window without limits. */
-export function windowText({ at, until }: ApprovalWindow, zone = DEFAULT_ZONE): string {
+export function windowText({ at, until }: ApprovalWindow, zone: string | undefined): string {
   return [
     ...(at === undefined ? [] : [`from ${timestampText(at, zone)}`]),
     ...(until === undefined ? [] : [`until ${timestampText(until, zone)}`]),
@@ -108,12 +108,12 @@ export function windowText({ at, until }: ApprovalWindow, zone = DEFAULT_ZONE): 
 }
 
 /** What a held plan waits for. */
-export function heldText(window: ApprovalWindow, zone = DEFAULT_ZONE): string {
+export function heldText(window: ApprovalWindow, zone: string | undefined): string {
   const isScheduled = window.start === "automatic" && (window.at ?? window.until) !== undefined;
   return `${isScheduled ? "the maintenance window" : "plan apply"} ${windowText(window, zone)}`.trimEnd();
 }
 
-/** For Temporal's UI and stored messages, which do not know the team's zone. */
+/** For Temporal's UI, which shows its own times in UTC. */
 export function utcText(time: number): string {
   return timestampText(time, DEFAULT_ZONE);
 }

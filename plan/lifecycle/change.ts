@@ -114,11 +114,14 @@ export interface DeviceResult {
   readonly lostState?: readonly string[];
 }
 
-/** What holds now, and is not in the records of the change. */
-export interface Situation {
+export interface Clock {
   readonly now: number;
   /** For the times in messages. Left out: UTC. */
-  readonly zone?: string;
+  readonly zone?: string | undefined;
+}
+
+/** What holds now, and is not in the records of the change. */
+export interface Situation extends Clock {
   /** By the id of a plan that has not started. */
   readonly staleness?: ReadonlyMap<string, readonly Reason[]>;
   /** Of a running procedure that waits for a person. */

@@ -1,9 +1,10 @@
 /** The devices that a per-device plan with lasting approvals did not reach, and whether each catches up by itself. */
-import { commonWindow, conditionOf, utcText } from "../approval/approval-window.ts";
+import { commonWindow, conditionOf } from "../approval/approval-window.ts";
 import { counted, namesText } from "../text/value-text.ts";
 import {
   type Change,
   type ChangePlan,
+  type Clock,
   type DeviceResult,
   type Remainder,
   type RemainingDevice,
@@ -35,7 +36,7 @@ export interface LateDevice extends RemainingDevice {
 }
 
 /** Also after the approvals have expired, or the catch-up has stopped. Empty after a cancel. */
-export function lateDevices(change: Change, partial: ChangePlan, now: number): readonly LateDevice[] {
+export function lateDevices(change: Change, partial: ChangePlan, clock: Clock): readonly LateDevice[] {
   const remainder = change.remainders.get(partial.id);
   if (remainder === undefined || !mayBeCarried({ ...partial, predatesLoss: false })) return [];
   const attempts = attemptsByDevice(change, partial);
@@ -43,7 +44,7 @@ export function lateDevices(change: Change, partial: ChangePlan, now: number): r
   const late = remainder.devices.filter(({ state }) => state === "late");
   return late.map((device) => {
     const own = { device, attempts: attempts.get(device.id) ?? [], stop };
-    return { ...device, catchUp: catchUpOf(change, partial, own, now) };
+    return { ...device, catchUp: catchUpOf(change, partial, own, clock) };
   });
 }
 
@@ -67,7 +68,7 @@ interface DeviceHistory {
   readonly stop: Stop | undefined;
 }
 
-function catchUpOf(change: Change, partial: ChangePlan, history: DeviceHistory, now: number): CatchUp {
+function catchUpOf(change: Change, partial: ChangePlan, history: DeviceHistory, { now, zone }: Clock): CatchUp {
   const { device, attempts, stop } = history;
   const last = attempts.at(-1);
   if (last?.state === "waiting" && !awaitsCarriedApprovals(change, last)) return { kind: "needs-approval", plan: last };
@@ -76,7 +77,8 @@ function catchUpOf(change: Change, partial: ChangePlan, history: DeviceHistory, 
     return { kind: "blocked", message: last.facts.interrupted, remedy };
   if (last !== undefined && (isOpen(last) || last.state === "applied")) return { kind: "under-way", plan: last };
   const expiry = expiryOf(partial, now);
-  if (expiry !== undefined) return { kind: "expired", message: `the approval expired at ${utcText(expiry)}`, remedy };
+  if (expiry !== undefined)
+    return { kind: "expired", message: `the approval expired at ${timestampText(expiry, zone)}`, remedy };
   if (stop !== undefined) return { kind: "blocked", ...stop };
   if (device.refusal !== undefined) return { kind: "blocked", message: device.refusal, remedy };
   if (last === undefined || mayTryAgain(change, partial, attempts)) return { kind: "due" };

@@ -1,10 +1,11 @@
 /** What Tenure has to do for a change now. The result of each action is in the journal, and so removes it from the list. */
-import { commonWindow, utcText } from "../approval/approval-window.ts";
+import { commonWindow } from "../approval/approval-window.ts";
 import { reasonsLine } from "../review/reason.ts";
 import { namesText } from "../text/value-text.ts";
 import {
   type Change,
   type ChangePlan,
+  type Clock,
   type Remainder,
   type Situation,
   earlierPlans,
@@ -18,6 +19,7 @@ import {
 import { areLasting, awaitsCarriedApprovals, awaitsReplacement, expiryOf, mayBeCarried } from "./lasting-approvals.ts";
 import { type LateDevice, catchesUp, lateDevices, manualRefresh } from "./late-devices.ts";
 import { awaitedTurn, dueComparisons, endOfBatchWait } from "./rollout-turns.ts";
+import { timestampText } from "../text/time-text.ts";
 
 /** These only write records, so the server performs them at once. */
 export type Bookkeeping =
@@ -67,7 +69,7 @@ export function nextDeadline(change: Change, { now }: Situation): number | undef
 
 /** The ids of the devices that must get this change before they get a later one. */
 export function awaitedDevices(change: Change, now: number): readonly string[] {
-  const late = change.plans.flatMap((plan) => lateDevices(change, plan, now));
+  const late = change.plans.flatMap((plan) => lateDevices(change, plan, { now }));
   return late.filter(catchesUp).map(({ id }) => id);
 }
 
@@ -84,7 +86,7 @@ function takeOver(change: Change, plan: ChangePlan, { now }: Situation): readonl
   if (!awaitsCarriedApprovals(change, plan)) return [];
   if (plan.approvals.length === 0 && !isSucceededBy(earlier, plan))
     return [{ kind: "withdraw", plan: plan.id, actor: plan.author, comment: `plan ${earlier.id} is ${earlier.state}` }];
-  return awaitedTurn(change, earlier, plan, now) === undefined ? [{ kind: "carry-approvals", plan: plan.id }] : [];
+  return awaitedTurn(change, earlier, plan, { now }) === undefined ? [{ kind: "carry-approvals", plan: plan.id }] : [];
 }
 
 /** For a plan that has not started. */
@@ -99,14 +101,14 @@ function replaceOpen(change: Change, plan: ChangePlan, { now, staleness }: Situa
 }
 
 /** For a plan that was stale when it started. */
-function replaceEnded(change: Change, plan: ChangePlan, { now }: Situation): readonly ChangeAction[] {
+function replaceEnded(change: Change, plan: ChangePlan, { now, zone }: Situation): readonly ChangeAction[] {
   const { cancelled, superseded, overdue } = plan.facts;
   if (plan.lateDevice !== undefined || plan.approvals.length === 0 || isReplaced(change, plan)) return [];
   if ((cancelled ?? superseded ?? overdue) !== undefined) return [];
   if (!mayBeCarried(plan)) return note(plan, "spoiled", plan.reason ?? "it was stale when it started");
   const expiry = expiryOf(plan, now);
   if (expiry !== undefined)
-    return note(plan, "overdue", `its approval expired at ${utcText(expiry)}; nothing was sent`);
+    return note(plan, "overdue", `its approval expired at ${timestampText(expiry, zone)}; nothing was sent`);
   const before = recentlyReplaced(change, plan);
   if (before.length === BURST.plans && before.every(({ state }) => state === "stale"))
     return giveUp(plan, "each new plan was stale when it started");
@@ -131,18 +133,18 @@ function endOfBurst(change: Change, plan: ChangePlan): number | undefined {
   return oldest && oldest.opened + BURST.ms;
 }
 
-function catchUp(change: Change, partial: ChangePlan, { now, obstacles }: Situation): readonly ChangeAction[] {
+function catchUp(change: Change, partial: ChangePlan, { now, zone, obstacles }: Situation): readonly ChangeAction[] {
   const remainder = change.remainders.get(partial.id);
   if (remainder === undefined || !areLasting(partial.approvals)) return [];
   const plans = latePlans(change, partial);
-  const late = lateDevices(change, partial, now);
+  const late = lateDevices(change, partial, { now, zone });
   const due = late.filter(({ id, catchUp: { kind } }) => kind === "due" && obstacles?.has(id) !== true);
   const hasNext = late.some(catchesUp) || plans.some(isUndecided);
   const comparisons = hasNext ? dueComparisons(remainder, now) : [];
   return [
     ...recordResults(partial, plans, remainder),
     ...withdrawReplaced(manualRefresh(change, partial), plans),
-    ...noteOverdue(partial, late, now),
+    ...noteOverdue(partial, late, { now, zone }),
     ...comparisons.map((plan): DeviceWork => ({ kind: "compare-state", plan })),
     ...due.map(({ id, name }): DeviceWork => ({ kind: "catch-up", plan: partial.id, device: id, name })),
   ];
@@ -171,10 +173,10 @@ function withdrawReplaced(refresh: ChangePlan | undefined, late: readonly Change
   return open.map(({ id }) => ({ kind: "withdraw", plan: id, actor: refresh.author, comment }));
 }
 
-function noteOverdue(partial: ChangePlan, late: readonly LateDevice[], now: number): readonly Bookkeeping[] {
+function noteOverdue(partial: ChangePlan, late: readonly LateDevice[], { now, zone }: Clock): readonly Bookkeeping[] {
   const expiry = expiryOf(partial, now);
   const isRunning = ({ catchUp: own }: LateDevice): boolean => own.kind === "under-way" && !isUndecided(own.plan);
   if (expiry === undefined || late.length === 0 || late.some(isRunning)) return [];
   const names = namesText(late.map(({ name }) => name));
-  return note(partial, "overdue", `its approval expired at ${utcText(expiry)}, before it reached ${names}`);
+  return note(partial, "overdue", `its approval expired at ${timestampText(expiry, zone)}, before it reached ${names}`);
 }

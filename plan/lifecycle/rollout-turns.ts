@@ -1,17 +1,22 @@
 /** Each late device of a rollout is a batch of its own, so that a failure can stop the others. */
-import { utcText } from "../approval/approval-window.ts";
 import { compareNames } from "../review/device-ranges.ts";
-import { type Change, type ChangePlan, type Remainder, latePlans } from "./change.ts";
+import { type Change, type ChangePlan, type Clock, type Remainder, latePlans } from "./change.ts";
 import { awaitsCarriedApprovals } from "./lasting-approvals.ts";
+import { timestampText } from "../text/time-text.ts";
 
 /** What the plan `late` waits for before it gets the approvals of `partial`. Undefined: it is its turn. */
-export function awaitedTurn(change: Change, partial: ChangePlan, late: ChangePlan, now: number): string | undefined {
+export function awaitedTurn(
+  change: Change,
+  partial: ChangePlan,
+  late: ChangePlan,
+  { now, zone }: Clock,
+): string | undefined {
   const remainder = change.remainders.get(partial.id);
   if (remainder?.rollout === undefined || late.lateDevice === undefined) return undefined;
   const first = firstInLine(change, partial, remainder);
   if (first !== undefined && first.id !== late.id) return `plan ${first.id}`;
   const resumesAt = endOfBatchWait(remainder);
-  if (resumesAt !== undefined && resumesAt > now) return `the next batch at ${utcText(resumesAt)}`;
+  if (resumesAt !== undefined && resumesAt > now) return `the next batch at ${timestampText(resumesAt, zone)}`;
   return dueComparisons(remainder, now).length > 0 ? "the comparison of state after the batch wait" : undefined;
 }
 

@@ -98,7 +98,7 @@ function replanning(plan: ChangePlan, { now, zone = DEFAULT_ZONE }: Situation): 
 function partialStatus(change: Change, plan: ChangePlan, { now, zone, obstacles }: Situation): ChangeStatus {
   const remainder = change.remainders.get(plan.id);
   if (remainder === undefined) return needsAttention(failureOf(plan));
-  const late = lateDevices(change, plan, now);
+  const late = lateDevices(change, plan, { now, zone });
   const lateIds = new Set(late.map(({ id }) => id));
   const lacking = remainder.devices.filter(isLacking);
   if (lacking.some(({ id }) => !lateIds.has(id))) return needsAttention(failureOf(plan));

@@ -3,7 +3,7 @@
 export const DEFAULT_ZONE = "UTC";
 
 /** For logs and tables: `2030-01-12 22:00:00 CET`, or `2030-01-12 21:00:00Z`. */
-export function timestampText(time: number, zone: string): string {
+export function timestampText(time: number, zone = DEFAULT_ZONE): string {
   if (zone === DEFAULT_ZONE) return `${new Date(time).toISOString().slice(0, 19).replace("T", " ")}Z`;
   const { year, month, day, hour, minute, second } = partsOf(time, zone, "numeric");
   return `${year}-${month}-${day} ${hour}:${minute}:${second} ${zoneName(time, zone)}`;

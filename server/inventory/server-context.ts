@@ -58,6 +58,9 @@ export interface ServerOptions extends ApprovalSettings {
   readonly publicUrl?: string | undefined;
 }
 
+/** Enough to word a stored time for people. */
+export type ZoneContext = Pick<ServerContext, "store" | "timeZone">;
+
 export interface ServerContext
   extends CompileContext,
     Pick<ServerOptions, "validationPolicy" | "policies" | "publicUrl" | "readApproval"> {

@@ -122,11 +122,13 @@ test("ending a freeze keeps the windows and later freezes of its calendar, and s
   expect(review).not.toContain("zone rules");
 });
 
-test("old zone rules are reported in status, for a calendar, and for a plan that has its window", async () => {
+test("old zone rules are reported in status, for a calendar, and for a plan with a window", async () => {
   const old = `time zone rules (${process.versions.tz}) are more than a year old`;
   const status = await text("status");
   expect(status).toContain(`time zone Europe/Berlin, rules ${process.versions.tz}`);
   expect(status).toContain(old);
+  expect((await change("fra1", 1100)).cautions).toEqual([]);
+  expect((await json(`set fra1 ${mtuPath()} 1150 --at 22:00`)).cautions).toEqual([expect.stringContaining(old)]);
   const put = `service put ${fileWith("west", calendarText("ams1", { ...weekly("sat"), zone: "America/Vancouver" }))}`;
   expect(await text(`${put} --preview`)).toContain(old);
   await apply(put);
@@ -138,7 +140,8 @@ test.for([
   ["freeze --until +1h --reason r", "name the devices"],
   ["freeze site=none --until +1h --reason r", "site=none"],
   ["freeze sw9 --until +1h --reason r", "there is no device sw9"],
-  ["freeze ams1 --until 2060-01-01 --reason r", "is in the past"],
+  ["freeze ams1 --until 2060-01-01T06:00 --reason r", "is in the past"],
+  ["freeze ams1 --until 2060-02-01 --reason r", "add a time, such as '2060-02-01 06:00'"],
   ["freeze ams1 --from +2d --until +1d --reason r", "is not later than --from"],
   ["freeze ams1 --from 2059-01-10 --until +1d --reason r", "is long past"],
   ["freeze ams1 --until soon --reason r", "is not a time"],

@@ -245,6 +245,7 @@ export function timingOf(config: TenureConfig): TransactionTiming {
     confirmWindowMs: window * 1000,
     reserveMs: reserve * 1000,
     ...(heartbeatTimeout === undefined ? {} : { heartbeatMs: heartbeatTimeout * 1000 }),
+    ...(config.timeZone !== DEFAULT_ZONE && { zone: config.timeZone }),
   };
 }
 

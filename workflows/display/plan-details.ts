@@ -45,7 +45,7 @@ export function planDetails(plan: ShownPlan, waitingFor: string | undefined): st
   const paragraphs = [heading(`Plan ${input.plan}`, captionOf(plan)), `State: **${state}** (${extentText(plan)})`];
   if (input.retry !== undefined && input.source.kind !== "procedure")
     paragraphs.push(`Retried by ${plain(input.retry.actor)} on ${counted(input.source.devices.length, "device")}`);
-  const window = state === PlanState.held ? "" : windowText(plan.window);
+  const window = state === PlanState.held ? "" : windowText(plan.window, plan.input.timing.zone);
   if (window !== "") paragraphs.push(`Approved ${window}`);
   if (waitingFor !== undefined) paragraphs.push(`Waits for ${plain(waitingFor)}`);
   if (child !== undefined) paragraphs.push(childText(plan, child));

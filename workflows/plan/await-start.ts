@@ -45,7 +45,7 @@ export function isExpired(run: PlanRun): boolean {
 }
 
 export function expiryText(run: PlanRun): string {
-  return `the approval was valid only ${windowText(run.window)}`;
+  return `the approval was valid only ${windowText(run.window, run.input.timing.zone)}`;
 }
 
 function scheduledStart({ state, window, isDeferred }: PlanRun): number | undefined {

@@ -226,7 +226,10 @@ async function startHeld(run: PlanRun, args: ApplyArgs): Promise<MessageAnswer> 
   if (run.state !== PlanState.held || isTaken(run))
     return wrongState(run, "is not held; plan apply starts only held plans");
   if ((run.window.at ?? 0) > workflowNow())
-    return refused("bad-window", `plan ${run.input.plan} is approved only ${windowText(run.window)}`);
+    return refused(
+      "bad-window",
+      `plan ${run.input.plan} is approved only ${windowText(run.window, run.input.timing.zone)}`,
+    );
   run.waitForDevicesMs = args.waitForDevicesMs ?? run.waitForDevicesMs;
   run.startedBy = { actor: args.actor, comment: args.comment };
   run.start = "yes";

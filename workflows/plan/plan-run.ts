@@ -5,7 +5,7 @@ import { FINAL_PLAN_STATES, type PlanDirection, PlanState } from "../../contract
 import { type PlanAndApplyInput, type PlanResult, workflowId, attemptId } from "../../contract/workflows.ts";
 import { graph } from "../activity-proxies.ts";
 import type { applyTransaction } from "../transaction/apply-transaction.ts";
-import { ANY_TIME, heldText, utcText } from "../../plan/approval/approval-window.ts";
+import { ANY_TIME, heldText } from "../../plan/approval/approval-window.ts";
 import { approvalWaitText } from "../../plan/approval/approvals.ts";
 import { counted, namesText } from "../../plan/text/value-text.ts";
 import { headOf } from "../../contract/list.ts";
@@ -16,6 +16,7 @@ import type { rollOut } from "../rollout/roll-out.ts";
 import { type PlanEvidence, finalPlanState } from "../../contract/final-plan-state.ts";
 import { type ShownPlan, planDetails } from "../display/plan-details.ts";
 import type { Reason } from "../../plan/review/reason.ts";
+import { timestampText } from "../../plan/text/time-text.ts";
 
 export interface PlanRun extends ShownPlan {
   /** `reason` as data, where there is more to it than the state. */
@@ -163,14 +164,14 @@ function waitingFor(run: PlanRun): string | undefined {
     case PlanState.waiting:
       return approvalWaitText(run.stored?.digest ?? "", run.approvals);
     case PlanState.held:
-      return run.opening ?? heldText(run.window);
+      return run.opening ?? heldText(run.window, run.input.timing.zone);
     case PlanState.applying: {
       if (run.input.source.kind === "procedure") return "its steps";
       if (run.rollout !== undefined) return `child workflow ${workflowId.rollOut(attemptId(run.input))}`;
       const [deadline] = run.awaited.values();
       if (deadline !== undefined) {
         const names = namesText([...run.awaited.keys()].map((device) => nameOf(run, device)));
-        return `${names} to be reachable and not paused, until ${utcText(deadline)}`;
+        return `${names} to be reachable and not paused, until ${timestampText(deadline, run.input.timing.zone)}`;
       }
       const transactions = run.running.size + run.unstarted;
       return transactions === 0 ? undefined : counted(transactions, "transaction");

@@ -10,7 +10,6 @@ import type {
   RolloutResult,
 } from "../../contract/workflows/fleet.ts";
 import { type ApplyTransactionResult, RESOLVE_SIGNAL } from "../../contract/workflows/transaction.ts";
-import { utcText } from "../../plan/approval/approval-window.ts";
 import { counted, namesText } from "../../plan/text/value-text.ts";
 import { locks } from "../activity-proxies.ts";
 import { workflowNow } from "../clock.ts";
@@ -21,6 +20,7 @@ import type { ApplyReport, AttemptFailure } from "../../contract/workflows/apply
 import { ApplyDisplay } from "../display/apply-display.ts";
 import { finishedDevice, mostUrgent } from "../display/report-text.ts";
 import { CALENDAR_SIGNAL } from "../../contract/activities/calendar.ts";
+import { timestampText } from "../../plan/text/time-text.ts";
 
 export interface RolloutState {
   readonly input: RolloutInput;
@@ -98,8 +98,9 @@ export async function cancelRollout(state: RolloutState): Promise<void> {
 }
 
 export function isStopped(state: RolloutState): boolean {
-  const { until = Infinity } = state.input;
-  if (workflowNow() >= until) state.stop ??= { kind: "expired", reason: `the approval expired at ${utcText(until)}` };
+  const { until = Infinity, common } = state.input;
+  if (workflowNow() >= until)
+    state.stop ??= { kind: "expired", reason: `the approval expired at ${timestampText(until, common.timing.zone)}` };
   // A device that locked Tenure out has no outcome until its rollback timer fires. No other may start meanwhile.
   const failing = [...state.running].filter(([transaction]) => isAborting(transaction));
   for (const [, device] of failing) stopAtLimit(state, device, state.position.failed + failing.length);
@@ -153,12 +154,13 @@ function countsOf({ input: { schedule }, position: { applied, failed, batch } }:
   return { devices: schedule.devices, applied, failed, batch: (batch?.index ?? 0) + 1, batches: schedule.batches };
 }
 
-function waitingFor({ resumesAt, opening, awaited }: RolloutState): string | undefined {
+function waitingFor({ input, resumesAt, opening, awaited }: RolloutState): string | undefined {
+  const { zone } = input.common.timing;
   if (opening !== undefined) return opening;
-  if (resumesAt !== undefined) return `the next batch at ${utcText(resumesAt)}`;
+  if (resumesAt !== undefined) return `the next batch at ${timestampText(resumesAt, zone)}`;
   const [deadline] = awaited.values();
   if (deadline === undefined) return undefined;
-  return `${namesText([...awaited.keys()])} to be reachable and not paused, until ${utcText(deadline)}`;
+  return `${namesText([...awaited.keys()])} to be reachable and not paused, until ${timestampText(deadline, zone)}`;
 }
 
 function progressOf(state: RolloutState): RolloutProgress {

@@ -9,6 +9,7 @@ import { finish } from "./outcome.ts";
 import { readAfterLoss } from "./read-after-loss.ts";
 import { briefCause, failureKind, isLoginRejected, failureFacts } from "./step-error.ts";
 import { undoDevice } from "./undo-device.ts";
+import { timestampText } from "../../../plan/text/time-text.ts";
 
 /** Attempts to remove our edit from the candidate of a device that committed nothing. */
 const CLEANUP_ATTEMPTS = 3;
@@ -85,7 +86,7 @@ async function recordTrouble(attempt: DeviceAttempt, error: unknown): Promise<vo
   const isPending = attempt.job.timerLeftMs > 0 && state !== "confirmed";
   const fires = Math.min(rollbackBy, (attempt.progress.sentAt ?? rollbackBy) + attempt.job.timing.confirmWindowMs);
   const trouble = isPending
-    ? `${cause}. An unconfirmed commit rolls back at about ${new Date(fires).toISOString().slice(0, 19)}Z`
+    ? `${cause}. An unconfirmed commit rolls back at about ${timestampText(fires, attempt.job.timing.zone)}`
     : cause;
   await attempt.report({
     trouble,

@@ -3,6 +3,7 @@ import type { ExportedDevice } from "../../../contract/api/export/views.ts";
 import { CliError } from "../../cli-error.ts";
 import type { Session } from "../session.ts";
 import { type DeviceProblem, type ExportReport, fileNamer } from "./export-files.ts";
+import { timeText } from "../output/value-text.ts";
 
 export interface DeviceChoice {
   readonly isSelected: (name: string) => boolean;
@@ -83,6 +84,9 @@ export function failedReads(devices: readonly ExportedDevice[]): readonly Device
   return devices.flatMap(({ name, readAt = "", readError, removed }) =>
     readError === undefined || removed
       ? []
-      : { device: name, reason: `its file is from ${readAt}, and a later read failed: ${readError}` },
+      : {
+          device: name,
+          reason: `its file is from ${readAt && timeText(readAt)}, and a later read failed: ${readError}`,
+        },
   );
 }

@@ -34,7 +34,7 @@ export function addHistoryPrune(program: Command, cli: CliRun): void {
       "tenure history prune --before 2030-01-31T00:00:00Z",
     ],
     options: [
-      option("--before <time>", "delete history before this time, e.g. 2030-01-31T12:00:00Z")
+      option("--before <time>", "delete history before this time, e.g. '2030-01-31 12:00' or -90d")
         .argParser(time)
         .makeOptionMandatory(),
       option("--preview", "show the effect without deleting anything"),

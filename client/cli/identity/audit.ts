@@ -35,7 +35,7 @@ export function addAudit(program: Command, cli: CliRun): void {
       option("--subject <name>", "only entries about this device, service or user"),
       option("--action <prefix>", "only these actions, e.g. plan.approve or token"),
       choice("--result <result>", "only entries with this result", ["ok", "refused", "failed"]),
-      option("--since <time>", "from this time, or this long ago, e.g. 2030-01-31T12:00Z or 7d"),
+      option("--since <time>", "from this time, or this long ago, e.g. '2030-01-31 12:00' or 7d"),
       option("--until <time>", "up to this time"),
       option("--limit <n>", "the newest N entries").default("100"),
       option("--all", "no limit").conflicts("limit"),

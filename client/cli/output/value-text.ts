@@ -112,9 +112,9 @@ export function hostKeyText(policy: HostKeyPolicy): string {
   }
 }
 
-/** To the millisecond, UTC: as exact as `--at` needs it. */
+/** To the millisecond, in the team's zone: as exact as `--at` needs it. */
 export function instantText(time: string): string {
-  return time.replace("T", " ");
+  return timestampText(Date.parse(time), shownZone()).replace(/(?<=^.{19})/u, time.slice(19, -1));
 }
 
 /** To the second, in the team's zone. */

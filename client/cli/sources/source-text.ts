@@ -9,6 +9,7 @@ import type {
 import { formatDiagnostic } from "../../../model/diagnostic.ts";
 import { grouped } from "../../../model/grouped.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
+import { timeText } from "../output/value-text.ts";
 
 const SHOWN_CHANGES = 10;
 
@@ -18,7 +19,7 @@ export function sourceRow({ name, url, counts, lastSuccess, lastAttempt, plan }:
     name,
     url,
     String(counts?.["devices"] ?? ""),
-    lastSuccess ?? "never",
+    lastSuccess === undefined ? "never" : timeText(lastSuccess),
     planText,
     lastAttempt?.error?.code ?? "",
   ];
@@ -32,12 +33,12 @@ export function detailText(source: SourceDetail): readonly string[] {
     `Source ${name}: ${url}`,
     `Filters: ${filterText.join(", ") || "none"}`,
     `Syncs: ${triggers.filter(Boolean).join(", ")}`,
-    `Last success: ${lastSuccess ?? "never"}`,
+    `Last success: ${lastSuccess === undefined ? "never" : timeText(lastSuccess)}`,
     ...(counts === undefined ? [] : [`Snapshot: ${countsText(counts)}`]),
     ...(plan === undefined ? [] : [`Plan: ${plan.plan} (${plan.state})`]),
     ...noteLines(notes),
     ...(lastAttempt?.error
-      ? errorLines(`The last sync (${lastAttempt.trigger}, ${lastAttempt.time}) failed`, lastAttempt.error)
+      ? errorLines(`The last sync (${lastAttempt.trigger}, ${timeText(lastAttempt.time)}) failed`, lastAttempt.error)
       : []),
   ];
 }

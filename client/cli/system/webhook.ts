@@ -3,6 +3,7 @@ import type { WebhookView } from "../../../contract/api/system/webhooks.ts";
 import { ExitCode } from "../exit-code.ts";
 import { table } from "../output/table.ts";
 import { type CliRun, addCommand, argument } from "../command.ts";
+import { timeText } from "../output/value-text.ts";
 
 export function addWebhook(program: Command, cli: CliRun): void {
   const webhook = program.command("webhook").description("List, test and resume webhooks");
@@ -53,8 +54,8 @@ export function addWebhook(program: Command, cli: CliRun): void {
 
 function problemOf(view: WebhookView): string {
   const { error = "", disabledSince, retryAt } = view;
-  if (disabledSince !== undefined) return `${error}; disabled since ${disabledSince}. Run: ${resumeOf(view)}`;
-  return retryAt === undefined ? error : `${error}; next attempt after ${retryAt}`;
+  if (disabledSince !== undefined) return `${error}; disabled since ${timeText(disabledSince)}. Run: ${resumeOf(view)}`;
+  return retryAt === undefined ? error : `${error}; next attempt after ${timeText(retryAt)}`;
 }
 
 function resumeOf({ name }: WebhookView): string {

@@ -11,10 +11,9 @@ import { noteQuestion, noteObstacle } from "./wake-plans.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import { mayStart, obstacleText } from "../plans/start-gate.ts";
 import type { GoalContext } from "../plans/staleness/changed-goals.ts";
-import type { ServerContext } from "../../inventory/server-context.ts";
 import { LATEST_TIME } from "../../../plan/approval/approval-window.ts";
 
-export function openingSteps(context: GoalContext & Pick<ServerContext, "timeZone">): CalendarActivities {
+export function openingSteps(context: GoalContext): CalendarActivities {
   const { store, timeZone } = context;
   return {
     async planOpening({ plan, closesAt }) {

@@ -9,7 +9,7 @@ import { reasonsLine } from "../../../plan/review/reason.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { planWindow, isDeferred } from "../../base/stored/stored-plan.ts";
 import { zoneRulesWarnings } from "../../base/zone-rules.ts";
-import type { ServerContext } from "../../inventory/server-context.ts";
+import type { ZoneContext } from "../../inventory/server-context.ts";
 import { closedAt, exceptionHint } from "./exception-hints.ts";
 import { EXCEPTION, exceptionSubject, restrictionsOf } from "./restrictions.ts";
 import {
@@ -25,6 +25,7 @@ import {
 import { calendarNames, calendarsOf, endOf, freezeOf, noWindow, slotText } from "./schedule-text.ts";
 import { storedCalendars } from "./stored-calendars.ts";
 import { awaitsCarriedApprovals } from "../plans/lifecycle/plan-questions.ts";
+import { readHeader } from "../../base/stored/plan-document.ts";
 
 type SlotView = NonNullable<PlanDetail["schedule"]>[number];
 
@@ -32,7 +33,7 @@ const SHOWN_DEVICES = 20;
 const SHOWN_SLOTS = 50;
 
 /** What a held plan waits for. A replacement has the window of the approvals that it is about to get. */
-export async function heldFor(store: GraphStore, view: PlanView): Promise<string> {
+export async function heldFor({ store, timeZone }: ZoneContext, view: PlanView): Promise<string> {
   const { plan, follows = plan } = view.plan;
   const window = await planWindow(store, (await awaitsCarriedApprovals(store, view)) ? follows : plan);
   const now = Date.now();
@@ -41,12 +42,12 @@ export async function heldFor(store: GraphStore, view: PlanView): Promise<string
   const never = neverOpen(schedule);
   if (never !== undefined) return `an exception: ${reasonsLine([noWindow(view.plan.plan, never, within)])}`;
   const first = earliest(schedule[0]);
-  if (first === undefined) return (await isDeferred(store, view)) ? "its start" : heldText(window);
-  return `${window.start === "manual" ? "plan apply in " : ""}${slotText(first, now)}`;
+  if (first === undefined) return (await isDeferred(store, view)) ? "its start" : heldText(window, timeZone);
+  return `${window.start === "manual" ? "plan apply in " : ""}${slotText(first, now, timeZone)}`;
 }
 
 export async function calendarFacts(
-  { store, timeZone }: Pick<ServerContext, "store" | "timeZone">,
+  { store, timeZone }: ZoneContext,
   view: PlanView,
 ): Promise<Pick<PlanDetail, "schedule" | "exceptions" | "exceptionHint">> {
   const exceptions: NonNullable<PlanDetail["exceptions"]>[number][] = [];
@@ -72,12 +73,16 @@ export async function exceptionNotices(store: GraphStore, view: PlanView): Promi
   return hint === undefined ? [] : [hint];
 }
 
-/** For the review of a plan whose start or end a calendar states in local time. */
-export async function calendarZoneWarnings(store: GraphStore, view: PlanView): Promise<readonly string[]> {
+/** For the review of a plan whose start or end its request or a calendar states in local time. */
+export async function zoneWarnings({ store, timeZone }: ZoneContext, view: PlanView): Promise<readonly string[]> {
   const now = Date.now();
   const restrictions = restrictionsOf(await writtenDevices(store, view.plan));
   const timed = restrictions.filter((each) => each.calendar.windows.length > 0 || !stateAt(each, now).isOpen);
-  return zoneRulesWarnings(timed.map(({ calendar }) => calendar.zone));
+  const { window } = await readHeader(store, view.plan.digest);
+  return zoneRulesWarnings([
+    ...(window === undefined ? [] : [timeZone]),
+    ...timed.map(({ calendar }) => calendar.zone),
+  ]);
 }
 
 async function presentSchedule(store: GraphStore, { plan, state }: PlanView, now: number): Promise<Schedule> {

@@ -34,7 +34,7 @@ import { lapsedExceptionWarnings } from "../calendars/exceptions.ts";
 import { staleHoldWarnings } from "./holds/stale-warnings.ts";
 import { presentBody } from "../../inventory/dialects/present-body.ts";
 import { rejectedChangeWarnings } from "./decisions/rejected-changes.ts";
-import { calendarFacts, calendarZoneWarnings } from "../calendars/schedule-views.ts";
+import { calendarFacts, zoneWarnings } from "../calendars/schedule-views.ts";
 import { procedureStatus } from "../procedures/procedure-status.ts";
 import { devicesCatchingUp } from "./lifecycle/plan-questions.ts";
 import { readPlan } from "./lifecycle/read-change.ts";
@@ -169,7 +169,7 @@ async function remarksOn(
     cautions: [
       ...((plan.isAutomatic ?? plan.step) ? [(await factOf(store, plan.plan, "Spoiled")) ?? []].flat() : []),
       ...((await unlessPruned(lapsedExceptionWarnings(store, view))) ?? []),
-      ...((await unlessPruned(calendarZoneWarnings(store, view))) ?? []),
+      ...((await unlessPruned(zoneWarnings(context, view))) ?? []),
       ...noteWarnings(parts?.notes),
       ...overrides.map(
         (id) => `its commit does not descend from ${shortCommit(id)} and may undo it (--allow-diverged)`,
@@ -178,7 +178,7 @@ async function remarksOn(
       ...weakTransports,
       ...reasonMessages(blockedBy),
       ...(changesDevices ? await rejectedChangeWarnings(context, plan, parts) : []),
-      ...(await supersededHoldWarnings(store, plan)),
+      ...(await supersededHoldWarnings(context, plan)),
       ...(changesDevices ? await staleHoldWarnings(context, { ...parts, plan: plan.plan, blockedBy }) : []),
       ...Object.values(await moveWarnings(store, plan.body)).flat(),
     ],

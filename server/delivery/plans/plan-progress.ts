@@ -21,7 +21,7 @@ export async function progressOf(context: RequestContext, view: PlanView): Promi
   const { plan } = view.plan;
   if (FINAL_PLAN_STATES.has(view.state))
     return { plan, state: view.state, waitingFor: undefined, devices: [], retrying: [] };
-  const outage = await temporalWait({ store, temporal }, plan);
+  const outage = await temporalWait(context, plan);
   if (outage !== undefined) return { plan, state: view.state, waitingFor: outage, devices: [], retrying: [] };
   if (view.plan.isProcedure && view.state === PlanState.applying) return procedureProgress(context, view);
   const progress = (await temporal.query({ id: workflowId.planAndApply(plan), name: Message.progress })) as

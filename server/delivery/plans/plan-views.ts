@@ -96,7 +96,7 @@ async function awaitedStart(context: GoalContext, view: PlanView): Promise<strin
   const isDue = start === "automatic" && at <= Date.now() && (await mayBeCarried(context.store, view));
   const verdict = isDue ? await mayStart(context, view, { trigger: "schedule" }) : undefined;
   if (verdict?.kind === "wait" && passesByItself(verdict.reason.code)) return obstacleText(verdict.reason);
-  return heldFor(context.store, view);
+  return heldFor(context, view);
 }
 
 export function planApproval(view: ApprovalView): PlanApproval {

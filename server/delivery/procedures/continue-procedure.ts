@@ -37,8 +37,8 @@ export async function continueProcedure(
   continuation: Continuation,
   step?: string,
 ): Promise<DecisionAnswer> {
-  const { store, temporal, transactionLimit } = context;
-  const notice = await progressLock.run(() => confirmStep(store, plan, continuation, step));
+  const { store, temporal, transactionLimit, timeZone: zone } = context;
+  const notice = await progressLock.run(() => confirmStep(store, plan, { ...continuation, zone }, step));
   if (notice !== undefined) {
     await temporal.signal(workflowId.runProcedure(plan), WAKE_SIGNAL);
     return { plan, state: PlanState.applying, notice };

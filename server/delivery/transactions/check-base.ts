@@ -2,7 +2,7 @@
 import type { BaseQuestion, BaseVerdict } from "../../../contract/activities/transaction.ts";
 import { entriesFor } from "../../../graph/documents/shared-documents.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import { isTooEarly, utcText, windowText } from "../../../plan/approval/approval-window.ts";
+import { isTooEarly, windowText } from "../../../plan/approval/approval-window.ts";
 import { blockedBy } from "../plans/guards.ts";
 import { staleCauses } from "../plans/staleness/stale-rules.ts";
 import { planContents, planWindow, revisionBody } from "../../base/stored/stored-plan.ts";
@@ -13,6 +13,7 @@ import type { Reason } from "../../../plan/review/reason.ts";
 import { sectionsInUse } from "../../inventory/dialects/present-section.ts";
 import { spaceReasons } from "../../inventory/disk/new-work.ts";
 import { mayStart } from "../plans/start-gate.ts";
+import { timestampText } from "../../../plan/text/time-text.ts";
 
 export async function checkBase(context: ServerContext, question: BaseQuestion): Promise<BaseVerdict> {
   const { store } = context;
@@ -24,7 +25,7 @@ export async function checkBase(context: ServerContext, question: BaseQuestion):
   const stale: Reason[] = [];
   for await (const { reason } of staleCauses(context, { view, sections, body, devices })) stale.push(reason);
   if (stale.length > 0) return { kind: "stale", ...objections(stale) };
-  const early = await earlyStart(store, plan);
+  const early = await earlyStart(context, plan);
   if (early !== undefined) return { kind: "paused", ...objections([early]) };
   const blocked =
     devices.length === 0
@@ -49,12 +50,12 @@ export async function checkRevision(context: ServerContext, question: BaseQuesti
 }
 
 /** Temporal's clock starts a scheduled plan. If the server's disagrees, either may be the one that the approver meant. */
-async function earlyStart(store: GraphStore, plan: string): Promise<Reason | undefined> {
+async function earlyStart({ store, timeZone }: ServerContext, plan: string): Promise<Reason | undefined> {
   const window = await planWindow(store, plan);
   const now = Date.now();
   if (!isTooEarly(window, now)) return undefined;
   const remedy = "correct the clock of the server or of Temporal";
-  const fact = `the plan is approved only ${windowText(window)}, but Temporal started it at ${utcText(now)} by the server's clock`;
+  const fact = `the plan is approved only ${windowText(window, timeZone)}, but Temporal started it at ${timestampText(now, timeZone)} by the server's clock`;
   return { code: "clocks-differ", message: `${fact}; ${remedy}`, remedy };
 }
 

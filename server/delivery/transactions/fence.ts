@@ -23,6 +23,7 @@ import { rollbackDeadline } from "../../inventory/transactions/device-progress.t
 import type { OpenDevice } from "../../../graph/transactions/transaction-journal.ts";
 import { reasonFacts, reasonsLine } from "../../../plan/review/reason.ts";
 import { writeStoppedBy } from "../plans/guards.ts";
+import { timestampText } from "../../../plan/text/time-text.ts";
 
 /** How long a step of an open transaction waits for a graph that is being opened or rebuilt. */
 export const GRAPH_PATIENCE_MS = 3_000;
@@ -36,7 +37,8 @@ export async function askFence(store: GraphStore, question: FenceQuestion): Prom
   if (asked !== undefined && decided === undefined && precedesDecision(asked, write)) {
     // The worker holds a session and the device's locks. It retries, until the transaction runs out of time and aborts.
     await store.graph.requireWithin(GRAPH_PATIENCE_MS);
-    const refusal = (await approvalRefusal(store, asked.record)) ?? (await guardRefusal(store, asked, write));
+    const unapproved = await approvalRefusal(store, asked.record, asked.record.timing.zone);
+    const refusal = unapproved ?? (await guardRefusal(store, asked, write));
     if (refusal !== undefined) return store.claim.confirm().then(() => ({ refusal }));
   }
   return store.transactions.advance(question, (open, now) => {
@@ -68,6 +70,7 @@ export async function reportFacts(
 export async function approvalRefusal(
   store: GraphStore,
   { plan, digest }: Pick<TransactionHeader, "plan" | "digest">,
+  zone: string | undefined,
 ): Promise<FenceRefusal | undefined> {
   const unapproved = (why: string): FenceRefusal => ({ code: "unapproved", message: `plan ${plan} ${why}` });
   const view = await store.plan(plan);
@@ -78,7 +81,7 @@ export async function approvalRefusal(
   if (lacksApprovals(view, approvals)) return unapproved("lacks approvals");
   const expires = Math.min(...approvals.flatMap((each) => (each.kind === "approval" ? (each.expires ?? []) : [])));
   if (expires > store.transactions.now()) return undefined;
-  const message = `the approval of plan ${plan} expired at ${new Date(expires).toISOString()}. Run: tenure plan refresh ${plan}`;
+  const message = `the approval of plan ${plan} expired at ${timestampText(expires, zone)}. Run: tenure plan refresh ${plan}`;
   return { code: "expired", message };
 }
 

@@ -54,7 +54,7 @@ export async function beginTransaction(
 ): Promise<BeginResult> {
   const { store } = context;
   const { transaction } = input;
-  const refusal = await approvalRefusal(store, input);
+  const refusal = await approvalRefusal(store, input, input.timing.zone);
   if (refusal !== undefined)
     return { kind: refusal.code === "expired" ? "expired" : "aborted", reason: refusal.message };
   if (!(await isPartOfPlan(context, input)))

@@ -60,7 +60,7 @@ export async function heldError(context: CiContext, holder: CiJob): Promise<Requ
   const last = (await planChain(context.store, holder)).at(-1);
   if (last?.state === PlanState.held) {
     const { plan } = last.plan;
-    const window = await heldFor(context.store, last);
+    const window = await heldFor(context, last);
     return conflict(
       ORIGIN_HELD,
       `plan ${plan} of pull request ${String(commit.pullRequest?.number)} is held for ${window}`,

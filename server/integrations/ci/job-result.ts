@@ -88,7 +88,7 @@ async function approveByReviews(context: CiContext, job: CiJob, opened: OpenedPl
   if (job.needsManualApproval === true || number === undefined || !(await isWaiting())) return [];
   const superseded = supersededText(store, await findPlan(store, opened.plan));
   if (superseded !== undefined) return [`No review counts: ${superseded}.`];
-  const missed = missedWindow(job);
+  const missed = missedWindow(job, context.timeZone);
   if (missed !== undefined) return [`No review counts: ${missed}. Nothing was sent.`];
   const record = pullRecord(log, job);
   // The reviews of an open pull request can still be withdrawn, so they count for each attempt.

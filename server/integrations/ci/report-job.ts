@@ -69,7 +69,10 @@ async function reportOutcome(
   const delivery = await deliveryOf(context, job, view);
   if (delivery === undefined && (await awaitsLateOutcome(store, view))) return undefined;
   const { sentBy, isExpected } = delivery === undefined && !mayBeMerged ? await sentLater(context, job, view) : {};
-  const missed = view.state === PlanState.waiting && view.plan.plan === result.plan ? missedWindow(job) : undefined;
+  const missed =
+    view.state === PlanState.waiting && view.plan.plan === result.plan
+      ? missedWindow(job, context.timeZone)
+      : undefined;
   if (missed !== undefined) await recordFact(store, view.plan.plan, "Missed", missed);
   const hold = await holdFacts(context, view);
   const facts: PlanFacts = {
@@ -201,7 +204,8 @@ function unwantedBecause(
       (each) => each !== id,
     );
     if (head !== undefined) return `its pull request has the later commit ${shortCommit(head)}`;
-    if (isHeld && pull?.state === "open" && hasOtherTerms(job, pull)) return "the terms of its pull request changed";
+    if (isHeld && pull?.state === "open" && hasOtherTerms(job, pull, context.timeZone))
+      return "the terms of its pull request changed";
     return pull?.state === "closed" ? "its pull request was closed" : undefined;
   }
   // It ends only with its files: see `endDroppedProcedures`.

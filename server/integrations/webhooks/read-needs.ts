@@ -53,7 +53,7 @@ async function plansToApprove(
 ): Promise<readonly PlanView[]> {
   const current = currentPlan(change);
   const views: PlanView[] = [];
-  for (const { catchUp } of lateDevices(change, current, situation.now))
+  for (const { catchUp } of lateDevices(change, current, situation))
     if (catchUp.kind === "needs-approval") views.push(await findPlan(store, catchUp.plan.id));
   if (statusOf(change, situation).status !== "needs-approval") return views;
   const view = await findPlan(store, current.id);

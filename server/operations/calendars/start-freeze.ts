@@ -42,6 +42,10 @@ export async function startFreeze(
 
 /** In whole minutes, which cover the requested time. */
 function readSpan(request: StartFreezeRequest, zone: string): Span {
+  if (/^[\d-]{10}$/u.test(request.until))
+    throw badRequest(
+      `--until ${request.until} may or may not include that day; add a time, such as '${request.until} 06:00'`,
+    );
   const now = Date.now();
   const from = request.from === undefined ? now : readTime(request.from, { zone, now, near: { after: now } });
   const until = readTime(request.until, { zone, now, near: { after: Math.max(from, now) } });

@@ -36,7 +36,7 @@ export function decommissionSteps(context: ServerContext): Pick<PlanControl, "de
         throw new RefusedError(`plan ${plan} decommissions no device`, []);
       // A repeat after the commit only finishes the work.
       if ((await committedRevision(store, view)) === undefined) {
-        const refusal = await approvalRefusal(store, view.plan);
+        const refusal = await approvalRefusal(store, view.plan, context.timeZone);
         if (refusal?.code === "expired") return { kind: "expired", reason: refusal.message };
         if (refusal !== undefined) throw new RefusedError(refusal.message, []);
         const verdict = await checkBase(context, { ...view.plan, body: digest, devices: [], writes: [] });

@@ -126,7 +126,9 @@ test("Retry-After holds back the next attempt, for at most an hour", async () =>
   receiver.answer.status = 204;
   await queue?.deliverPending();
   expect(receiver.requests).toHaveLength(1);
-  expect((await api.cli("webhook", "list")).out).toContain(`HTTP 429; next attempt after ${retryAt}`);
+  expect((await api.cli("webhook", "list")).out).toContain(
+    `HTTP 429; next attempt after ${retryAt.slice(0, 19).replace("T", " ")}Z`,
+  );
   await api.cli("webhook", "resume", "chat");
   await receiver.accepted(1);
 });

@@ -266,7 +266,7 @@ describe("approvals", () => {
     ],
   ])("%s", (_name, plans, expected) => {
     const facts = change(...plans);
-    expect(whyNotCarried(facts, facts.plans[0], facts.plans.at(-1), NOW)).toBe(expected);
+    expect(whyNotCarried(facts, facts.plans[0], facts.plans.at(-1), { now: NOW })).toBe(expected);
   });
 });
 

@@ -125,7 +125,7 @@ async function noticeOf(context: ServerContext, { view, separate, isMissed }: He
     commit: commitText(commit.link),
     plan: view.plan.plan,
     state: view.state,
-    window: isMissed ? undefined : await heldFor(context.store, view),
+    window: isMissed ? undefined : await heldFor(context, view),
     change: devices.length === 0 ? documents : `${documents} on ${namesText(devices)}`,
   });
 }

@@ -2,8 +2,7 @@
 import { PlanState } from "../../../../contract/plan-state.ts";
 import { entriesFor } from "../../../../graph/documents/shared-documents.ts";
 import type { PlanView } from "../../../../graph/reads.ts";
-import type { GraphStore } from "../../../../graph/store.ts";
-import { type TimedApproval, commonWindow, utcText } from "../../../../plan/approval/approval-window.ts";
+import { type TimedApproval, commonWindow } from "../../../../plan/approval/approval-window.ts";
 import { reasonsLine } from "../../../../plan/review/reason.ts";
 import type { CacheKind } from "../../../base/caches.ts";
 import { allowedSpan, earliest, planSchedule } from "../../calendars/schedule.ts";
@@ -17,6 +16,7 @@ import { type Approval, approvalsOf, readChange } from "../lifecycle/read-change
 import { planIn } from "../../../../plan/lifecycle/change.ts";
 import { whyNotCarried } from "../../../../plan/lifecycle/carrying.ts";
 import { whyNotLasting } from "../decisions/change-approval.ts";
+import { timestampText } from "../../../../plan/text/time-text.ts";
 
 type CarriedApproval =
   | { readonly kind: "carried"; readonly times: TimedApproval; readonly from: string }
@@ -56,17 +56,17 @@ export async function carryObstacle(
   const plan = planIn(change, view.plan.plan);
   if (before === undefined || plan === undefined) return "that plan was ended";
   const obstacle =
-    whyNotCarried(change, before, plan, Date.now()) ??
+    whyNotCarried(change, before, plan, { now: Date.now(), zone: context.timeZone }) ??
     (await whyNotLasting(context, view.plan)) ??
-    (plan.lateDevice === undefined ? await endedWindow(context.store, earlier) : await anyLapsed(context, earlier));
+    (plan.lateDevice === undefined ? await endedWindow(context, earlier) : await anyLapsed(context, earlier));
   return obstacle ?? ((await differences(context, earlier, view)).join("; ") || undefined);
 }
 
 /** The new plan must not move to a later window than the one in which the earlier plan was due. */
-async function endedWindow(store: GraphStore, earlier: PlanView): Promise<string | undefined> {
+async function endedWindow({ store, timeZone }: ServerContext, earlier: PlanView): Promise<string | undefined> {
   const due = allowedSpan(await planWindow(store, earlier.plan.plan), Date.parse(earlier.latest.time));
   const end = earliest((await planSchedule(store, earlier.plan, due))[0])?.span.until ?? Infinity;
-  return end <= Date.now() ? `the window of that plan ended at ${utcText(end)}` : undefined;
+  return end <= Date.now() ? `the window of that plan ended at ${timestampText(end, timeZone)}` : undefined;
 }
 
 /** The plan of one device may need fewer approvals than the change did. */

@@ -7,7 +7,6 @@ import { PlanState } from "../../../../contract/plan-state.ts";
 import { workflowId } from "../../../../contract/workflows.ts";
 import { canonicalJson, digestOf } from "../../../../graph/canonical-json.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
-import { utcText } from "../../../../plan/approval/approval-window.ts";
 import type { RequestContext } from "../../../inventory/request-context.ts";
 import { RequestError, badRequest, conflict } from "../../../base/request-error.ts";
 import { findPlan } from "../find-plan.ts";
@@ -33,6 +32,7 @@ import { digestForChange, whyNotLasting } from "./change-approval.ts";
 import { timesOf } from "../../../../plan/approval/requested-window.ts";
 import { readHeader } from "../../../base/stored/plan-document.ts";
 import { unlessPruned } from "../../../base/stored/stored-plan.ts";
+import { timestampText } from "../../../../plan/text/time-text.ts";
 
 type Decision =
   | { readonly name: "approve"; readonly args: ApproveArgs }
@@ -99,7 +99,7 @@ export async function decide(context: RequestContext, plan: string, decision: De
   if (decision.name === Message.cancel && view.state === PlanState.applying) return stopRun(context, plan, decision);
   const answer = await send(context, plan, decision);
   if (await dismisses(store, view, decision))
-    await recordFact(store, plan, "Cancelled", cancelText(decision)).catch(unlessOutOfSpace);
+    await recordFact(store, plan, "Cancelled", cancelText(decision, context.timeZone)).catch(unlessOutOfSpace);
   return answer;
 }
 
@@ -109,7 +109,7 @@ export async function decide(context: RequestContext, plan: string, decision: De
  */
 async function stopRun(context: RequestContext, plan: string, decision: Decision): Promise<DecisionAnswer> {
   const { store } = context;
-  const recordStop = (): Promise<void> => recordFact(store, plan, "Stopped", cancelText(decision));
+  const recordStop = (): Promise<void> => recordFact(store, plan, "Stopped", cancelText(decision, context.timeZone));
   await recordStop().catch(unlessOutOfSpace);
   const answer = await send(context, plan, decision);
   // If this fails too, the caller must cancel again.
@@ -136,9 +136,9 @@ function actorOf(decision: Decision): string {
   return decision.name === Message.approve ? decision.args.approver : decision.args.actor;
 }
 
-function cancelText(decision: Decision): string {
+function cancelText(decision: Decision, zone: string): string {
   const { comment } = decision.args;
-  return `cancelled by ${actorOf(decision)} at ${utcText(Date.now())}${comment === undefined ? "" : `: ${comment}`}`;
+  return `cancelled by ${actorOf(decision)} at ${timestampText(Date.now(), zone)}${comment === undefined ? "" : `: ${comment}`}`;
 }
 
 /** Ends the change of a plan that has ended. The plan keeps its state. */
@@ -148,8 +148,9 @@ async function giveUp(context: RequestContext, view: PlanView, decision: Decisio
   // It was open when data was lost, and recovery ends it.
   if (view.state === PlanState.applied || view.state === PlanState.applying) return { plan, state: view.state };
   const late = (await lateDevicesOf(store, view)).map(({ name }) => name);
-  if (areLasting(await approvalsOf(store, plan))) await recordFact(store, plan, "Stopped", cancelText(decision));
-  await recordFact(store, plan, "Cancelled", cancelText(decision));
+  if (areLasting(await approvalsOf(store, plan)))
+    await recordFact(store, plan, "Stopped", cancelText(decision, context.timeZone));
+  await recordFact(store, plan, "Cancelled", cancelText(decision, context.timeZone));
   for (const { id } of (await latePlansOf(store, view)).filter(isUndecided)) await decideIfOpen(context, id, decision);
   const notice =
     late.length === 0

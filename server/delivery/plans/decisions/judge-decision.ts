@@ -58,6 +58,6 @@ async function mayGiveUp(store: GraphStore, view: PlanView, name: DecisionName):
   const plan = planIn(change, view.plan.plan);
   if (plan === undefined) return false;
   const now = Date.now();
-  if (awaitsReplacement(change, plan) || lateDevices(change, plan, now).length > 0) return true;
+  if (awaitsReplacement(change, plan) || lateDevices(change, plan, { now }).length > 0) return true;
   return name === "cancel" && currentPlan(change) === plan && statusOf(change, { now }).status === "needs-attention";
 }

@@ -55,7 +55,7 @@ export async function planActions(
     withRole(name, async () => actionOf(await judgeDecision(context, view, name)));
   const continuing = (back?: true): Promise<PlanAction> =>
     withRole("continue", async () => {
-      const refusal = await whyNotContinue(store, view, { actor, back });
+      const refusal = await whyNotContinue(store, view, { actor, back, zone: context.timeZone });
       return refusal === undefined ? ALLOWED : refused(refusal);
     });
   const approval = (change?: true): Promise<PlanAction> =>

@@ -13,6 +13,7 @@ import type { PlannedChange } from "../pending-change.ts";
 import { planFootprint } from "../plan-footprint.ts";
 import { planCommit, unlessPruned } from "../../../base/stored/stored-plan.ts";
 import { type Hold, holdText, openHolds } from "./holds.ts";
+import type { ZoneContext } from "../../../inventory/server-context.ts";
 
 export interface Put {
   readonly document: string;
@@ -28,7 +29,7 @@ interface ContradictedHold extends Hold, ContradictedDocuments {
 }
 
 export async function contradictedHolds(
-  context: CacheContext,
+  context: CacheContext & ZoneContext,
   { document, commit }: Put,
   submitter: Submitter,
 ): Promise<readonly ContradictedHold[]> {
@@ -45,7 +46,7 @@ export async function contradictedHolds(
     if (documents.differing.length === 0) continue;
     const isAncestor = commit !== undefined && held !== undefined && (await descendsFrom(store, commit, held));
     const isSuperseded = maySupersede && isAncestor && documents.reverted.length > 0;
-    found.push({ ...hold, ...documents, heldFor: await holdText(store, hold), isAncestor, isSuperseded });
+    found.push({ ...hold, ...documents, heldFor: await holdText(context, hold), isAncestor, isSuperseded });
   }
   return found;
 }
@@ -65,7 +66,10 @@ async function holdsOnDocuments(context: CacheContext, document: string): Promis
 }
 
 /** Such a put would report "No changes", and the held plan would then replace its documents. */
-export async function refuseIneffectiveRevert(context: CacheContext, { request }: PlannedChange): Promise<void> {
+export async function refuseIneffectiveRevert(
+  context: CacheContext & ZoneContext,
+  { request }: PlannedChange,
+): Promise<void> {
   const { submission, body, sections, actor, options } = request;
   if (submission?.kind !== "put" || submission.commit?.unmerged === true) return;
   if (body !== undefined || sections.some(({ operations }) => operations > 0)) return;

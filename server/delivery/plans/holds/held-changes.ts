@@ -25,6 +25,7 @@ import { type HoldContext, changesOn, pendingChanges } from "./planned-changes.t
 import { type ChangesByDevice, type UnsentChange, firstUnsent } from "./unsent-changes.ts";
 import { plannedPut } from "../../changes/newer-puts/last-files.ts";
 import { isAfter } from "../../../../graph/plans/plan-view.ts";
+import type { ZoneContext } from "../../../inventory/server-context.ts";
 
 interface Sender {
   /** Absent in a preview. */
@@ -35,7 +36,10 @@ interface Sender {
   readonly condition?: Condition | undefined;
 }
 
-export async function heldChanges(context: HoldContext, { plan, writes }: PendingWrites): Promise<readonly Reason[]> {
+export async function heldChanges(
+  context: HoldContext & ZoneContext,
+  { plan, writes }: PendingWrites,
+): Promise<readonly Reason[]> {
   const holds = writes.length === 0 ? [] : await unmetHolds(context.store);
   if (holds.length === 0) return [];
   const planned = new Map(writes.map((each) => [each.device, each]));
@@ -51,7 +55,7 @@ export async function heldChanges(context: HoldContext, { plan, writes }: Pendin
 
 /** The same for a whole plan, or its retry on some devices. */
 export async function heldChangesOf(
-  context: HoldContext,
+  context: HoldContext & ZoneContext,
   { view, condition, only }: Pick<PendingStart, "view"> & Partial<Pick<PendingStart, "condition" | "only">>,
 ): Promise<readonly Reason[]> {
   const holds = await unmetHolds(context.store);
@@ -62,7 +66,7 @@ export async function heldChangesOf(
 }
 
 async function reasonsAgainst(
-  context: HoldContext,
+  context: HoldContext & ZoneContext,
   holds: readonly Hold[],
   sender: Sender,
 ): Promise<readonly Reason[]> {
@@ -79,7 +83,7 @@ async function reasonsAgainst(
     if (hasPrecedence(own, hold) || isTakenOver) continue;
     const search = firstShared(context, hold, sender);
     const shared = await (FINAL_PLAN_STATES.has(hold.view.state) ? unlessPruned(search) : search);
-    if (shared !== undefined) reasons.push(await heldReason(store, hold, shared, { sender, isRefreshed }));
+    if (shared !== undefined) reasons.push(await heldReason(context, hold, shared, { sender, isRefreshed }));
   }
   return reasons;
 }
@@ -136,13 +140,14 @@ export async function sharedChanges(
 
 /** The plan and its window come first, because a forge's status and the journal cut long texts. */
 async function heldReason(
-  store: GraphStore,
+  context: HoldContext & ZoneContext,
   hold: Hold,
   { device, path }: UnsentChange,
   { sender, isRefreshed }: { readonly sender: Sender; readonly isRefreshed: boolean },
 ): Promise<Reason> {
   const { view } = hold;
   const { plan } = view.plan;
+  const { store } = context;
   const commit = await planCommit(store, view.plan);
   const source = commit === undefined ? "" : ` of ${commitText(commit.link)}`;
   const state = view.state === PlanState.held ? "is held" : `(${view.state}) was approved`;
@@ -152,7 +157,7 @@ async function heldReason(
   return {
     code: "held-change",
     subject: { kind: "plan", name: plan },
-    message: `plan ${plan}${source} ${state} for ${await holdText(store, hold)}. ${advice}: ${remedy} (both change ${name} ${pathWords(path)})${alternative}`,
+    message: `plan ${plan}${source} ${state} for ${await holdText(context, hold)}. ${advice}: ${remedy} (both change ${name} ${pathWords(path)})${alternative}`,
     remedy,
   };
 }

@@ -28,6 +28,7 @@ import { readChain, readPlan } from "../lifecycle/read-change.ts";
 import { laterPlansOf } from "../lifecycle/plan-questions.ts";
 import { successorsOf } from "../../../../plan/lifecycle/change.ts";
 import { awaitsCarriedApprovals } from "../../../../plan/lifecycle/lasting-approvals.ts";
+import type { ZoneContext } from "../../../inventory/server-context.ts";
 
 export interface Hold {
   readonly view: PlanView;
@@ -92,9 +93,9 @@ export function delaysStart({ condition, isDeferred }: Hold): boolean {
 }
 
 /** What the change is held for. */
-export async function holdText(store: GraphStore, { view, window, condition, isDeferred }: Hold): Promise<string> {
-  if (isDeferred && view.state === PlanState.held) return heldFor(store, view);
-  return condition === undefined ? "the window of a calendar" : heldText(window);
+export async function holdText(context: ZoneContext, { view, window, condition, isDeferred }: Hold): Promise<string> {
+  if (isDeferred && view.state === PlanState.held) return heldFor(context, view);
+  return condition === undefined ? "the window of a calendar" : heldText(window, context.timeZone);
 }
 
 export async function unmetHold(store: GraphStore, view: PlanView): Promise<Hold | undefined> {

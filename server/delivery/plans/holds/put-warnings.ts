@@ -1,15 +1,15 @@
 /** Warns of the held plans that a put contradicts: those that stay approved, and those that it supersedes. */
 import type { PlanRecord } from "../../../../graph/journal/plan-record.ts";
-import type { GraphStore } from "../../../../graph/store.ts";
 import { heldText } from "../../../../plan/approval/approval-window.ts";
 import { namesText } from "../../../../plan/text/value-text.ts";
 import type { CacheContext } from "../../../base/caches.ts";
 import type { Submitter } from "../../commits/superseded.ts";
 import { type Put, contradictedHolds } from "./contradicted-holds.ts";
 import { approvedHold, isHandedOn, isLifted, wasApplied } from "./holds.ts";
+import type { ZoneContext } from "../../../inventory/server-context.ts";
 
 export async function differingHoldWarnings(
-  context: CacheContext,
+  context: CacheContext & ZoneContext,
   put: Put,
   submitter: Submitter,
 ): Promise<readonly string[]> {
@@ -23,7 +23,10 @@ export async function differingHoldWarnings(
 }
 
 /** Of the plans of one change, only the last that has a condition is named, and none if the change was sent. */
-export async function supersededHoldWarnings(store: GraphStore, later: PlanRecord): Promise<readonly string[]> {
+export async function supersededHoldWarnings(
+  { store, timeZone }: ZoneContext,
+  later: PlanRecord,
+): Promise<readonly string[]> {
   const warnings: string[] = [];
   for (const { plan } of store.superseded.table.filter(({ by }) => by === later.plan)) {
     const view = await store.plan(plan);
@@ -31,7 +34,7 @@ export async function supersededHoldWarnings(store: GraphStore, later: PlanRecor
     if (hold?.condition === undefined || (await isLifted(store, hold))) continue;
     if ((await isHandedOn(store, hold.view)) || (await wasApplied(store, hold.view))) continue;
     warnings.push(
-      `this plan supersedes plan ${plan}, which was approved for ${heldText(hold.window)}. ` +
+      `this plan supersedes plan ${plan}, which was approved for ${heldText(hold.window, timeZone)}. ` +
         "It does not inherit that condition. To keep it, approve with --at, --until or --hold",
     );
   }

@@ -18,6 +18,7 @@ import { unresolvedPartialPlans } from "../../../inventory/transactions/unfinish
 import { heldFor } from "../../calendars/schedule-views.ts";
 import { separateCommit } from "../../../base/stored/origins.ts";
 import { lateDevicesOf, mayBeCarried } from "../lifecycle/plan-questions.ts";
+import type { ZoneContext } from "../../../inventory/server-context.ts";
 
 interface Writer extends PlanParts {
   /** Absent in a preview. */
@@ -28,7 +29,10 @@ interface Writer extends PlanParts {
   readonly supersedes?: readonly string[];
 }
 
-export async function staleHoldWarnings(context: HoldContext, writer: Writer): Promise<readonly string[]> {
+export async function staleHoldWarnings(
+  context: HoldContext & ZoneContext,
+  writer: Writer,
+): Promise<readonly string[]> {
   // The plan already says that documents are damaged.
   if (writer.blockedBy.some(({ code }) => code === "not-checked")) return [];
   const blocking = writer.blockedBy.map(({ subject }) => subject?.name);
@@ -41,7 +45,7 @@ export async function staleHoldWarnings(context: HoldContext, writer: Writer): P
     const names = (await unlessPruned(staleDevices(context, view, writer))) ?? [];
     if (names.length === 0) continue;
     warnings.push(
-      `plan ${plan} is held for ${await heldFor(context.store, view)}, and becomes stale if this plan changes ${namesText(names)} first. ` +
+      `plan ${plan} is held for ${await heldFor(context, view)}, and becomes stale if this plan changes ${namesText(names)} first. ` +
         (await replanAdvice(context, view)),
     );
   }

@@ -6,7 +6,6 @@ import { PlanState } from "../../../../contract/plan-state.ts";
 import { workflowId } from "../../../../contract/workflows.ts";
 import { recordFact } from "../../../../graph/plans/plan-facts.ts";
 import type { PlanView } from "../../../../graph/plans/plan-view.ts";
-import { utcText } from "../../../../plan/approval/approval-window.ts";
 import { type Change, isUndecided, type ChangePlan, successorsOf } from "../../../../plan/lifecycle/change.ts";
 import { awaitsCarriedApprovals, expiryOf, mayBeCarried } from "../../../../plan/lifecycle/lasting-approvals.ts";
 import type { TaskRun } from "../../../base/background/background-task.ts";
@@ -20,6 +19,7 @@ import { withdraw } from "./bookkeeping.ts";
 import { readChain, readPlan } from "./read-change.ts";
 import { withdrawalReasons } from "./replacement.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
+import { timestampText } from "../../../../plan/text/time-text.ts";
 
 export interface WorkflowCheck {
   readonly open: readonly PlanView[];
@@ -68,8 +68,10 @@ async function continueWaiting(context: RequestContext, view: PlanView, isLost: 
   if (successor !== undefined) return recordReplaced(store, plan.id, successor);
   const expiry = expiryOf(plan, Date.now());
   const cause = isLost ? "Temporal has lost its workflow" : "its workflow ended unexpectedly";
-  if (expiry !== undefined)
-    return endUnsent(store, plan.id, PlanState.expired, `${cause}, and its approval expired at ${utcText(expiry)}`);
+  if (expiry !== undefined) {
+    const expired = `its approval expired at ${timestampText(expiry, context.timeZone)}`;
+    return endUnsent(store, plan.id, PlanState.expired, `${cause}, and ${expired}`);
+  }
   if (view.plan.step !== undefined) return endUnsent(store, plan.id, PlanState.failed, cause);
   const isApproved = plan.approvals.length > 0 || awaitsCarriedApprovals(chain, plan);
   const isValid = isApproved && plan.predatesLoss !== true && plan.facts.interrupted === undefined;

@@ -38,7 +38,7 @@ export async function lateDevicesOf(store: GraphStore, view: PlanView): Promise<
   if (view.state !== PlanState.partial) return [];
   const change = await readChange(store, view);
   const partial = planIn(change, view.plan.plan);
-  return partial === undefined ? [] : lateDevices(change, partial, Date.now());
+  return partial === undefined ? [] : lateDevices(change, partial, { now: Date.now() });
 }
 
 /** The names of the devices that get the plan's change by themselves. */

@@ -18,7 +18,7 @@ export async function shownChange(context: RequestContext, observed: ObservedCha
   const { title, requestedBy } = await planSubject(context, (await findPlan(context.store, first.id)).plan);
   const approvers = change.plans.flatMap(({ approvals }) => approvals.map(({ approver }) => approver));
   const partial = currentPlan(change);
-  const late = lateDevices(change, partial, situation.now);
+  const late = lateDevices(change, partial, situation);
   const devices: ShownChange["devices"][number][] = [];
   for (const device of late.slice(0, SHOWN_LINES)) {
     const { message } = await progressOf(context, observed, partial, device);

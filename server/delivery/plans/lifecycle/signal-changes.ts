@@ -191,7 +191,7 @@ class ChangeSignals {
 /** A late device that is blocked can become due again without a new state of any plan. */
 function mayGoOn(observed: ObservedChange): boolean {
   const { change, situation } = observed;
-  const late = change.plans.flatMap((plan) => (plan.facts.overdue ? [] : lateDevices(change, plan, situation.now)));
+  const late = change.plans.flatMap((plan) => (plan.facts.overdue ? [] : lateDevices(change, plan, situation)));
   return late.length > 0 || !isOver(observed);
 }
 

@@ -65,7 +65,7 @@ async function haltOf({ store }: RequestContext, { id, state }: ChangePlan): Pro
 async function obstaclesOf(context: RequestContext, change: Change, now: number): Promise<ReadonlyMap<string, string>> {
   const obstacles = new Map<string, string>();
   for (const partial of change.plans) {
-    const due = lateDevices(change, partial, now).filter(({ catchUp }) => catchUp.kind === "due");
+    const due = lateDevices(change, partial, { now }).filter(({ catchUp }) => catchUp.kind === "due");
     const ids = due.map(({ id }) => id);
     const earlier = await earlierChanges(context, partial, ids);
     for (const { id, name } of due) {

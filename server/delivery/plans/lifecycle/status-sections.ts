@@ -59,7 +59,7 @@ async function owedViews(
   partial: ChangePlan,
 ): Promise<readonly OwedView[]> {
   const views: OwedView[] = [];
-  for (const device of lateDevices(observed.change, partial, observed.situation.now)) {
+  for (const device of lateDevices(observed.change, partial, observed.situation)) {
     const { title } = await planSubject(context, (await findPlan(context.store, partial.id)).plan);
     const progress = await progressOf(context, observed, partial, device);
     views.push({ device: device.name, plan: partial.id, title, ...progress });
@@ -86,7 +86,7 @@ export async function progressOf(
       const { plan } = catchUp;
       const awaited =
         plan.state === PlanState.waiting
-          ? awaitedTurn(change, partial, plan, situation.now)
+          ? awaitedTurn(change, partial, plan, situation)
           : await waitsFor(context, await findPlan(context.store, plan.id));
       const message = `plan ${plan.id} is ${plan.state}`;
       return { state: "waiting", message: awaited === undefined ? message : `${message} for ${awaited}` };

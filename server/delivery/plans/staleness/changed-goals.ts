@@ -23,6 +23,7 @@ export type GoalContext = Pick<
   | "access"
   | "approvalPolicy"
   | "validationPolicy"
+  | "timeZone"
 >;
 
 /** Does the desired configuration, at `revision` or now, differ from this goal? */

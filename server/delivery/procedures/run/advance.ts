@@ -44,7 +44,7 @@ async function nextProgress(
   const counts = cancel === undefined && done?.sequence === run.progress.sequence;
   let progress = counts ? await afterResult(context, run, done.result) : run.progress;
   while (!progress.hasEnded) {
-    const next = await prepare(context.store, { ...run, progress }, cancel);
+    const next = await prepare(context, { ...run, progress }, cancel);
     if (next === undefined) break;
     progress = next;
   }
@@ -53,7 +53,7 @@ async function nextProgress(
 
 /** One move towards a task that can start. Undefined once the present one can. */
 async function prepare(
-  store: GraphStore,
+  { store, timeZone }: ServerContext,
   run: ProcedureRun,
   cancel: string | undefined,
 ): Promise<Progress | undefined> {
@@ -67,7 +67,7 @@ async function prepare(
   if (cancel !== undefined)
     return stopped(run, { code: "cancelled", message: `stopped at ${taskText(run)}: ${cancel}` });
   if (progress.attempt?.plan !== undefined) return undefined;
-  const closed = await closedFor(store, run, task);
+  const closed = await closedFor(store, run, task, timeZone);
   if (closed !== undefined)
     return failed(run, { ...closed, message: `${taskText(run)} did not start: ${closed.message}` });
   if (presentStep(run)?.kind !== "change") return undefined;

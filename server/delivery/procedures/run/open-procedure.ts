@@ -27,7 +27,10 @@ export interface ContinueRefusal {
 }
 
 /** Who continues, and in which direction. */
-export type Continuation = Pick<PlanRetry, "actor" | "back">;
+export interface Continuation extends Pick<PlanRetry, "actor" | "back"> {
+  /** For the time in a refusal. Left out: UTC. */
+  readonly zone?: string;
+}
 
 /** Safe to repeat. */
 export function openProcedure(
@@ -160,7 +163,7 @@ export async function directionRefusal(
   if (obstacle !== undefined) return wrongState(`plan ${plan} cannot go back: ${obstacle}`, `tenure plan show ${plan}`);
   const next = { ...run, progress: continued(run, continuation) };
   const write = next.progress.tasks.find((task) => needsWindow(next, task));
-  const closed = write && (await closedFor(store, next, write));
+  const closed = write && (await closedFor(store, next, write, continuation.zone));
   const planAgain = `tenure plan ${continuation.back ? "revert" : "refresh"} ${plan}`;
   return closed && { code: closed.code, message: closed.message, remedy: closed.remedy ?? planAgain };
 }

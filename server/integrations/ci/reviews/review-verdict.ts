@@ -23,10 +23,10 @@ export interface ReviewVerdict extends Pick<CommitStatus, "state" | "description
 export async function reviewVerdict(context: CiContext, draft: Draft, pull: PullRequest): Promise<ReviewVerdict> {
   const { settings, approvalPolicy: policy } = context;
   const { job, header, digest, headerDigest, contentsDigest } = draft;
-  if (hasOtherTerms(job, pull))
+  if (hasOtherTerms(job, pull, context.timeZone))
     return { state: "pending", description: "The terms in the description changed. Repeat the plan job", notes: [] };
   if (draft.isEmpty) return { state: "success", description: "No changes to approve", notes: [] };
-  const missed = pull.state === "open" ? missedWindow(job) : undefined;
+  const missed = pull.state === "open" ? missedWindow(job, context.timeZone) : undefined;
   if (missed !== undefined) return { state: "failure", description: `Choose another window: ${missed}`, notes: [] };
   const needs = header.approval;
   const counted = await readReviews(context, job, { header: headerDigest, contents: contentsDigest, digest }, pull);

@@ -4,7 +4,7 @@ import type { CiContent } from "../../../../contract/api/ci/requests.ts";
 import { DEFAULT_TERMS, type TermName, termName } from "../../../../contract/api/ci/terms.ts";
 import type { Diagnostic } from "../../../../model/diagnostic.ts";
 import type { FieldPath } from "../../../../model/document-fields.ts";
-import { OLDEST_START_DAYS, isOldStart, utcText, windowText } from "../../../../plan/approval/approval-window.ts";
+import { OLDEST_START_DAYS, isOldStart, windowText } from "../../../../plan/approval/approval-window.ts";
 import { findDevices } from "../../../inventory/devices/find-device.ts";
 import type { PullRequest } from "../../../base/forges/forge.ts";
 import { RequestError } from "../../../base/request-error.ts";
@@ -12,6 +12,7 @@ import { jsonDigest } from "../../../base/json-digest.ts";
 import type { CiContext } from "../ci-context.ts";
 import { type CiJob, pullKey } from "../ci-log.ts";
 import { type Terms, readTerms, termProblem } from "./read-terms.ts";
+import { timestampText } from "../../../../plan/text/time-text.ts";
 
 type Options = CiContent["options"];
 
@@ -22,7 +23,7 @@ export async function jobTerms(
   own: Options,
   pull: PullRequest | undefined,
 ): Promise<{ readonly options: Options; readonly terms: CiJob["terms"] }> {
-  const read = readTerms(pull?.description);
+  const read = readTerms(pull?.description, context.timeZone);
   if (read.kind === "error") throw refusal(read.diagnostics);
   const terms = read.value;
   if (terms === undefined) return { options: own, terms: undefined };
@@ -31,15 +32,15 @@ export async function jobTerms(
     ...statedNames(terms).flatMap((name) => forbidden(context, own, terms, name)),
     ...(await unusable(context, terms, options)),
     // After the merge, the plan is still made, so that an approver can give it another window.
-    ...(job.kind === "plan" ? ended(terms, wasPreviewed(context.log.table.jobs, job, terms.digest)) : []),
+    ...(job.kind === "plan" ? ended(context, job, terms) : []),
   ];
   if (problems.length > 0) throw refusal(problems);
-  return { options, terms: { digest: terms.digest, window: terms.window, lines: termLines(terms) } };
+  return { options, terms: { digest: terms.digest, window: terms.window, lines: termLines(terms, context.timeZone) } };
 }
 
 /** Whether the description no longer has the terms that the job was planned with. */
-export function hasOtherTerms(job: CiJob, { description }: PullRequest): boolean {
-  const read = readTerms(description);
+export function hasOtherTerms(job: CiJob, { description }: PullRequest, zone: string): boolean {
+  const read = readTerms(description, zone);
   return read.kind === "error" || read.value?.digest !== job.terms?.digest;
 }
 
@@ -117,23 +118,28 @@ async function unusable({ store }: CiContext, { stated, document }: Terms, optio
   return problems;
 }
 
-function ended({ window, document }: Terms, isKnown: boolean): readonly Diagnostic[] {
+function ended({ log, timeZone }: CiContext, job: CiJob, { window, document, digest }: Terms): readonly Diagnostic[] {
   if (window === undefined) return [];
   const now = Date.now();
   if (window.until <= now)
-    return [termProblem(document, ["window", "until"], `${utcText(window.until)} is in the past`)];
-  return !isKnown && isOldStart(window.at, now)
+    return [termProblem(document, ["window", "until"], `${timestampText(window.until, timeZone)} is in the past`)];
+  return !wasPreviewed(log.table.jobs, job, digest) && isOldStart(window.at, now)
     ? [termProblem(document, ["window", "from"], `is more than ${String(OLDEST_START_DAYS)} days ago`)]
     : [];
 }
 
 /** The review of the plan describes the effect of the options. */
-function termLines({ stated, window }: Terms): readonly string[] {
+function termLines({ stated, window }: Terms, zone: string): readonly string[] {
   const { window: written, ...options } = stated;
-  const local = written?.zone === undefined ? "" : ` (${written.from} to ${written.until}, ${written.zone})`;
+  const local =
+    written?.zone === undefined || written.zone === zone
+      ? ""
+      : ` (${written.from} to ${written.until}, ${written.zone})`;
   const names = Object.keys(options);
   return [
-    ...(window === undefined ? [] : [`Maintenance window: ${windowText({ ...window, start: "automatic" })}${local}.`]),
+    ...(window === undefined
+      ? []
+      : [`Maintenance window: ${windowText({ ...window, start: "automatic" }, zone)}${local}.`]),
     ...(names.length === 0 ? [] : [`Options from the description: ${names.join(", ")}.`]),
   ];
 }

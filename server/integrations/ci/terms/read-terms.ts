@@ -1,4 +1,4 @@
-/** Reads the terms of a pull request from its description. The result depends on nothing else. */
+/** Reads the terms of a pull request from its description. The result depends only on that and the team's zone. */
 import { fieldProblems, keyPositionAt } from "../../../../codec/yaml/document-fields.ts";
 import { type PositionedValue, jsonData, readYamlDocument } from "../../../../codec/yaml/read-yaml.ts";
 import { type StatedTerms, statedTerms, termName } from "../../../../contract/api/ci/terms.ts";
@@ -9,7 +9,8 @@ import { LATEST_TIME } from "../../../../plan/approval/approval-window.ts";
 import { jsonDigest } from "../../../base/json-digest.ts";
 import { SOURCE, termsBlock } from "./terms-block.ts";
 import { isZone } from "../../../../services/documents/calendars/local-time.ts";
-import { windowTime } from "./window-time.ts";
+import { hasOffset, windowTime } from "./window-time.ts";
+import { DEFAULT_ZONE } from "../../../../plan/text/time-text.ts";
 
 /** Epoch milliseconds. */
 export interface StatedWindow {
@@ -26,7 +27,7 @@ export interface Terms {
 }
 
 /** Undefined if the description states nothing. */
-export function readTerms(description = ""): Result<Terms | undefined> {
+export function readTerms(description = "", teamZone = DEFAULT_ZONE): Result<Terms | undefined> {
   const block = termsBlock(description);
   if (block.kind === "error") return block;
   if (block.value === undefined || !/^\s*[^\s#]/mu.test(block.value)) return ok(undefined);
@@ -41,7 +42,7 @@ export function readTerms(description = ""): Result<Terms | undefined> {
         ...(issue.code === "unrecognized_keys" && issue.path.length === 0 && { expected: termName.options.join(", ") }),
       })),
     );
-  const stated = parsed.data;
+  const stated = withZone(parsed.data, teamZone);
   const window = readWindow(document, stated);
   if (window.kind === "error") return window;
   return ok({ stated, window: window.value, digest: jsonDigest(stated), document });
@@ -61,6 +62,15 @@ function withoutShortForms(data: unknown): unknown {
   if (isMap(rollout) && typeof rollout["canary"] === "string" && !/^-?\d+$|%$/u.test(rollout["canary"]))
     long["rollout"] = { ...rollout, canary: [rollout["canary"]] };
   return long;
+}
+
+/** The zone becomes part of the terms, and so of their digest. A team that has set none must state it. */
+function withZone(stated: StatedTerms, teamZone: string): StatedTerms {
+  const { window } = stated;
+  if (window === undefined || window.zone !== undefined || teamZone === DEFAULT_ZONE) return stated;
+  return hasOffset(window.from) && hasOffset(window.until)
+    ? stated
+    : { ...stated, window: { ...window, zone: teamZone } };
 }
 
 function isMap(value: unknown): value is Readonly<Record<string, unknown>> {

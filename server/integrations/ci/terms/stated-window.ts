@@ -3,13 +3,15 @@ import type { approveRequest } from "../../../../contract/api/plans/requests.ts"
 import type { Output } from "../../../../contract/api/schema.ts";
 import { shortCommit } from "../../../../contract/commit.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
-import { OLDEST_START_DAYS, isOldStart, utcText } from "../../../../plan/approval/approval-window.ts";
+import { OLDEST_START_DAYS, isOldStart } from "../../../../plan/approval/approval-window.ts";
 import { planOfSubmission } from "../../../base/new-id.ts";
 import { approvedHold } from "../../../delivery/plans/holds/holds.ts";
 import { conflict } from "../../../base/request-error.ts";
 import type { CiJob } from "../ci-log.ts";
 import { planChain } from "../plan-chain.ts";
 import { wasPreviewed } from "./job-terms.ts";
+import { timestampText } from "../../../../plan/text/time-text.ts";
+import type { ZoneContext } from "../../../inventory/server-context.ts";
 
 type Approval = Output<typeof approveRequest>;
 
@@ -21,21 +23,21 @@ export function approvalTimes({ terms }: CiJob): Pick<Approval, "at" | "until"> 
 }
 
 /** Undefined unless the job's window opened long ago, and no plan job has checked it for a typo. */
-function uncheckedStart(jobs: readonly CiJob[], job: CiJob): string | undefined {
+function uncheckedStart(jobs: readonly CiJob[], job: CiJob, zone: string): string | undefined {
   const { window, digest = "" } = job.terms ?? {};
   if (window === undefined || !isOldStart(window.at, Date.now()) || wasPreviewed(jobs, job, digest)) return undefined;
-  return `the pull request's window opened at ${utcText(window.at)}, more than ${String(OLDEST_START_DAYS)} days ago`;
+  return `the pull request's window opened at ${timestampText(window.at, zone)}, more than ${String(OLDEST_START_DAYS)} days ago`;
 }
 
 /** Undefined unless the job has a window that has ended. */
-export function missedWindow({ terms }: CiJob): string | undefined {
+export function missedWindow({ terms }: CiJob, zone: string): string | undefined {
   const until = terms?.window?.until ?? Infinity;
-  return until <= Date.now() ? `the pull request's window ended at ${utcText(until)}` : undefined;
+  return until <= Date.now() ? `the pull request's window ended at ${timestampText(until, zone)}` : undefined;
 }
 
 /** An approval that names no time of its own gets the window of the plan's pull request. Error: `bad-window`. */
 export async function inStatedWindow(
-  store: GraphStore,
+  { store, timeZone }: ZoneContext,
   jobs: readonly CiJob[],
   plan: string,
   approval: Approval,
@@ -43,7 +45,7 @@ export async function inStatedWindow(
   if (approval.hold === "hold" || (approval.at ?? approval.until) !== undefined) return approval;
   const job = await jobOfPlan(store, jobs, plan);
   if (job === undefined) return approval;
-  const problem = missedWindow(job) ?? uncheckedStart(jobs, job);
+  const problem = missedWindow(job, timeZone) ?? uncheckedStart(jobs, job, timeZone);
   if (problem !== undefined)
     throw conflict("bad-window", problem, "approve with a new window, such as --at +1m --until +1h");
   return { ...approval, ...approvalTimes(job) };

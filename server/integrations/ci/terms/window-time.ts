@@ -18,6 +18,10 @@ export function windowTime(text: string, zone: string | undefined): number | str
   return second === undefined ? first : `${text} occurs twice in ${zone}; add its offset`;
 }
 
+export function hasOffset(text: string): boolean {
+  return instant(text) !== undefined;
+}
+
 function localPart(text: string): string {
   return text.trim().replace(/\s?(?:z|[+-]\d{2}(?::?\d{2})?)$/iu, "");
 }

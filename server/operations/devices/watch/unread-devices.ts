@@ -10,6 +10,7 @@ import type { RequestContext } from "../../../inventory/request-context.ts";
 import type { Monitor } from "../../../base/background/monitor.ts";
 import type { WatchRegistry } from "./watch-registry.ts";
 import { watchedDevices } from "./watched-devices.ts";
+import { timestampText } from "../../../../plan/text/time-text.ts";
 
 const MISSED_CHECKS = 3;
 /** Longer than the time between two saves, so that a crash raises no alert. */
@@ -60,7 +61,7 @@ async function followInventory({ store, readTimes }: RequestContext): Promise<vo
 
 /** One line for each, with the cause. */
 async function unreadDevices(
-  { store, readTimes }: RequestContext,
+  { store, readTimes, timeZone }: RequestContext,
   watches: readonly DriftWatch[],
 ): Promise<readonly string[]> {
   const now = Date.now();
@@ -72,7 +73,7 @@ async function unreadDevices(
     if (state === "paused" || (watch === undefined && now - lastRead < UNWATCHED_SILENCE_MS)) continue;
     const reach = await store.condition({ kind: "device", id }, "Reachable");
     const cause = reach?.status === "false" ? reach.message : watch && `watch ${watch.name} has completed no check`;
-    if (cause !== undefined) lines.push(`${name}, since ${new Date(lastRead).toISOString()}: ${cause}`);
+    if (cause !== undefined) lines.push(`${name}, since ${timestampText(lastRead, timeZone)}: ${cause}`);
   }
   return lines;
 }

@@ -25,6 +25,11 @@ describe("a typed time", () => {
     ["2030-07-01", "2030-06-30T22:00"],
     ["+2h", "2030-01-09T16:00"],
     ["now", "2030-01-09T14:00"],
+    ["Sat, 22:00 CET", "2030-01-12T21:00"],
+    ["sat 22:00 UTC", "2030-01-12T22:00"],
+    ["12 Jan 2030 22:00", "2030-01-12T21:00"],
+    ["2030-10-27 02:30 CEST", "2030-10-27T00:30"],
+    ["2030-10-27 02:30 CET", "2030-10-27T01:30"],
   ])("%j is %s UTC", (text, expected) => expect(read(text)).toBe(expected));
 
   test("the end of a window follows its start", () => {
@@ -43,6 +48,16 @@ describe("a typed time", () => {
     (text) => expect(read(text)).toContain("is not a time; write it like"),
   );
 
+  test("a weekday or a zone that contradicts the rest is refused", () => {
+    expect(read("Sun 12 Jan 2030 22:00")).toContain("is not a time");
+    expect(read("sat 22:00 EST")).toContain("Europe/Berlin has CET then");
+    expect(read("2030-07-01 22:00 CET")).toContain("Europe/Berlin has CEST then");
+  });
+
+  test("a time with milliseconds, as the history shows it, keeps them", () => {
+    expect(readTypedTime("2030-01-09 15:00:00.042 CET", { zone, now, near: { before: now } })).toBe(now + 42);
+  });
+
   test("a time that the clocks skip or repeat is refused", () => {
     expect(read("2030-03-31 02:30")).toContain("does not exist in Europe/Berlin");
     expect(read("2030-10-27 02:30")).toContain("occurs twice in Europe/Berlin");
@@ -54,7 +69,9 @@ test.each([
   ["Europe/Berlin", "2030-01-09 15:00:00 CET", "Wed 9 Jan 2030 15:00 CET"],
   ["America/New_York", "2030-01-09 09:00:00 EST", "Wed 9 Jan 2030 09:00 EST"],
   ["Asia/Kathmandu", "2030-01-09 19:45:00 UTC+5:45", "Wed 9 Jan 2030 19:45 UTC+5:45"],
-])("a time is shown in %s with the zone's name", (shownIn, timestamp, appointment) => {
+])("a time is shown in %s with the zone's name, and can be typed as shown", (shownIn, timestamp, appointment) => {
   expect(timestampText(now, shownIn)).toBe(timestamp);
   expect(appointmentText(now, shownIn)).toBe(appointment);
+  for (const text of [timestamp, appointment])
+    expect(readTypedTime(text, { zone: shownIn, now: 0, near: { after: 0 } })).toBe(now);
 });

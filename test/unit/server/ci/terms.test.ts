@@ -19,6 +19,18 @@ test.each([
   expect(read(window(local))).toMatchObject({ window: { at: Date.parse(utc) } });
 });
 
+test("a window without offsets or a zone is in the team's zone, which then counts for the digest", () => {
+  const local = block("window: { from: 2030-01-05 22:00, until: 2031-01-01 00:00 }");
+  const { digest } = read(window("2030-01-05 22:00"));
+  expect(readTerms(local, "Europe/Berlin").value).toMatchObject({
+    window: { at: Date.parse("2030-01-05T21:00Z") },
+    digest,
+  });
+  expect(read(local)).toContain("has no offset");
+  const exact = block("window: { from: 2030-01-05T22:00Z, until: 2031-01-01T00:00Z }");
+  expect(readTerms(exact, "Europe/Berlin").value.digest).toBe(read(exact).digest);
+});
+
 test.each([
   [window("2030-03-31 02:30"), "5:3: window.from: 2030-03-31 02:30 does not exist"],
   [window("2030-10-27 02:30"), "5:3: window.from: 2030-10-27 02:30 occurs twice"],
