@@ -13,8 +13,11 @@ export interface Decision {
 /** The route answers for an approval without these terms. */
 const TERMS = ["carry", "at", "until"];
 
-function actionOf({ verb, body }: Decision): "approve" | "approveChange" | "cancel" | "continue" | "back" | undefined {
-  if (verb === "except" || TERMS.some((term) => body[term])) return undefined;
+function actionOf({
+  verb,
+  body,
+}: Decision): "approve" | "approveChange" | "cancel" | "continue" | "except" | "back" | undefined {
+  if (TERMS.some((term) => body[term])) return undefined;
   if (body["change"]) return "approveChange";
   return body["back"] ? "back" : verb;
 }

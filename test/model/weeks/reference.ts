@@ -81,7 +81,10 @@ export class WeekModel {
   day = 0;
   running = FIRST_NODES;
   desired = FIRST_NODES;
+  /** Of the freeze in a calendar file. */
   frozenDays: readonly number[] = [];
+  /** Those of `tenure freeze`, oldest first. */
+  readonly freezes: { readonly calendar: string; readonly days: readonly number[] }[] = [];
   readonly down = new Set<string>();
   readonly paused = new Set<string>();
   readonly changes: Change[] = [];
@@ -136,8 +139,12 @@ export class WeekModel {
     return Object.entries(this.windows).find(([name]) => CALENDARS[name]!.includes(device))?.[1];
   }
 
+  isFrozen(day = this.day): boolean {
+    return this.frozenDays.includes(day) || this.freezes.some(({ days }) => days.includes(day));
+  }
+
   isOpen(device: string, day = this.day): boolean {
-    return !this.frozenDays.includes(day) && (this.windowsOf(device)?.includes(day % 7) ?? true);
+    return !this.isFrozen(day) && (this.windowsOf(device)?.includes(day % 7) ?? true);
   }
 
   isApproved({ from, until }: Change, day = this.day): boolean {

@@ -32,6 +32,12 @@ export function freezeCalendar(days: readonly number[]): object {
   return { ...COMMON, name: "freeze", devices: "*", freezes };
 }
 
+/** Without a start, the freeze begins at once. */
+export function freezeRequest(days: readonly number[], today: number): object {
+  const from = days[0] === today ? undefined : timeOf(days[0]!, HOURS.freezes);
+  return { devices: ["*"], from, until: timeOf(days.at(-1)! + 1, HOURS.freezes), reason: "an audit" };
+}
+
 /** The route and body that plan the change. */
 export function changeRequest(
   { subject, policy }: Pick<ChangeStep, "subject" | "policy">,

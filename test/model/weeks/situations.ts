@@ -51,7 +51,9 @@ export const SITUATIONS: Readonly<Record<string, (scene: Scene) => boolean>> = {
   "an approval lapses with its approver": ({ report, undergone }) =>
     undergone.has("new-approver") && report.status.startsWith("needs-"),
   "a freeze holds a change": ({ model, change, report }) =>
-    report.state === "held" && model.isApproved(change) && model.frozenDays.includes(model.day),
+    report.state === "held" && model.isApproved(change) && model.isFrozen(),
+  "the end of a freeze releases a change": ({ written, undergone }) =>
+    written.length > 0 && undergone.has("end-freeze"),
   "an exception opens a device": ({ model, written }) => written.some((device) => !model.isOpen(device)),
   "a missed window is followed by another": ({ model, change }) =>
     change.hasMissedWindow && model.isApproved(change) && devicesIn(change).every((device) => model.isOpen(device)),

@@ -32,4 +32,8 @@ export type WeekStep =
   | { readonly kind: "restart"; readonly days: number }
   /** Of all devices. It replaces the earlier freeze. */
   | { readonly kind: "freeze"; readonly startsIn: number; readonly days: number }
+  /** `tenure freeze`, of all devices and beside any other freeze. */
+  | { readonly kind: "start-freeze"; readonly startsIn: number; readonly days: number }
+  /** `tenure freeze --end`, for the newest of those. */
+  | { readonly kind: "end-freeze" }
   | { readonly kind: "except" | "cancel"; readonly pick: number };

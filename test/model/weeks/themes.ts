@@ -51,7 +51,15 @@ const anyStep = weighted<WeekStep>(
   ],
   [5, record({ kind: constant("wait" as const), days: constantFrom(1, 1, 2, 3) })],
   [2, record({ kind: constant("restart" as const), days: constantFrom(0, 1, 2, 3) })],
-  [1, record({ kind: constant("freeze" as const), startsIn: constantFrom(0, 1), days: constantFrom(1, 3) })],
+  [
+    2,
+    record({
+      kind: constantFrom(...(["freeze", "start-freeze"] as const)),
+      startsIn: constantFrom(0, 1),
+      days: constantFrom(1, 3),
+    }),
+  ],
+  [1, constant({ kind: "end-freeze" as const })],
   [2, record({ kind: constantFrom("except" as const, "cancel" as const), pick: constantFrom(0, 0, 1) })],
   [3, record({ kind: constantFrom("pause" as const, "resume" as const), device })],
   [4, record({ kind: constantFrom(...(["prune", "restore", "lose-workflows", "new-approver"] as const)) })],
@@ -128,6 +136,19 @@ const closed = policy.map(
   }),
 );
 
+const frozen = policy.map(
+  (each): WeekPlan => ({
+    windows: { edge: [0, 1, 2] },
+    steps: [
+      change(edit("n", "e1"), { policy: each, startsIn: 1 }),
+      { kind: "start-freeze", startsIn: 0, days: 3 },
+      change(edit("a", "e2"), { policy: each }),
+      wait(1),
+      { kind: "end-freeze" },
+    ],
+  }),
+);
+
 const upkept = constant<WeekPlan>({
   windows: {},
   steps: [
@@ -187,6 +208,6 @@ export function themesOf<Step>(openings: Table<fc.Arbitrary<WeekPlan<Step>>>, st
 }
 
 export const WEEK_THEMES = themesOf(
-  { carried, spoiled, late, "too late": tooLate, closed, upkept, voided, pending },
+  { carried, spoiled, late, "too late": tooLate, closed, frozen, upkept, voided, pending },
   anyStep,
 );

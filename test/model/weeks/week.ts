@@ -14,6 +14,7 @@ import { type Change, FIRST_NODES, WeekModel, type Write, placesOf } from "./ref
 import {
   changeRequest,
   freezeCalendar,
+  freezeRequest,
   isRequestedWindow,
   openingOf,
   windowCalendars,
@@ -122,8 +123,12 @@ export class Week {
       case "restart":
         return this.#restart(step.days);
       case "freeze":
-        model.frozenDays = Array.from({ length: step.days }, (_, index) => model.day + step.startsIn + index);
+        model.frozenDays = daysFrom(model.day + step.startsIn, step.days);
         return this.#putCalendars([freezeCalendar(model.frozenDays)]);
+      case "start-freeze":
+        return this.#startFreeze(daysFrom(model.day + step.startsIn, step.days));
+      case "end-freeze":
+        return this.#endFreeze();
       case "except":
       case "cancel":
         return this.#decide(step.kind, step.pick);
@@ -134,6 +139,31 @@ export class Week {
     if (calendars.length === 0) return;
     const answer = await this.#product.submit("/services", { mode: "record", files: filesOf(calendars, undefined) });
     expectNone(answer.kind !== "compiled" && [JSON.stringify(answer)]);
+  }
+
+  async #startFreeze(days: readonly number[]): Promise<void> {
+    const plan = await this.#apply("/freezes", freezeRequest(days, this.#model.day));
+    this.#model.freezes.push({ calendar: plan.replace("p-", "freeze-"), days });
+  }
+
+  async #endFreeze(): Promise<void> {
+    const { freezes, day } = this.#model;
+    const index = freezes.findLastIndex(({ days }) => days.at(-1)! >= day);
+    if (index === -1) return;
+    const [{ calendar }] = freezes.splice(index, 1);
+    await this.#apply("/freezes/end", { names: [calendar] });
+  }
+
+  /** Plans and approves the change of a calendar, which no freeze may delay. Returns the id of the plan. */
+  async #apply(route: string, request: object): Promise<string> {
+    const answer = await this.#product.submit(route, request);
+    expectNone(answer.kind !== "planned" && [JSON.stringify(answer)]);
+    const { plan, digest } = answer.plan;
+    const refusal = await this.#post({ plan, verb: "approve", body: { digest, change: true } });
+    expectNone(refusal !== undefined && [`the approval was refused: ${refusal}`]);
+    const { state } = await this.#product.ended(plan);
+    expectNone(state !== "applied" && [`the plan of ${route} is ${state}`]);
+    return plan;
   }
 
   async #change(step: ChangeStep): Promise<void> {
@@ -258,6 +288,10 @@ export class Week {
       if (state !== "waiting") change.barred.set(device, `status said that ${device} is ${state}`);
     return [...restFaults(model, change, report)];
   }
+}
+
+function daysFrom(first: number, count: number): number[] {
+  return Array.from({ length: count }, (_, index) => first + index);
 }
 
 function statesText({ whole, late }: ChangePlans): string {
