@@ -1,6 +1,6 @@
 /** How a new text of a calendar may allow writes that the old one did not. */
 import type { SelectableDevice } from "../../model/device-selector.ts";
-import { spanText } from "../../plan/text/schedule-text.ts";
+import { spanText } from "../../plan/text/time-text.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 import {
   type Calendar,

@@ -1,5 +1,5 @@
 /** When a plan's approvals allow it to be applied. Times are epoch milliseconds. */
-import { DEFAULT_ZONE, timestampText } from "../text/time-text.ts";
+import { DEFAULT_ZONE, spanText, timestampText } from "../text/time-text.ts";
 
 export interface TimedApproval {
   readonly hold: "hold" | "start";
@@ -101,10 +101,7 @@ export function windowRefusal(request: WindowRequest, context: WindowContext): s
 
 /** Empty for a window without limits. */
 export function windowText({ at, until }: ApprovalWindow, zone: string | undefined): string {
-  return [
-    ...(at === undefined ? [] : [`from ${timestampText(at, zone)}`]),
-    ...(until === undefined ? [] : [`until ${timestampText(until, zone)}`]),
-  ].join(" ");
+  return spanText({ from: at, until }, zone ?? DEFAULT_ZONE);
 }
 
 /** What a held plan waits for. */

@@ -1,6 +1,6 @@
 /** The window that the author asks for. It is in the plan's digest, and every approval stays inside it. */
 import type { PlanHeader } from "../documents/plan-document.ts";
-import { appointmentText, timestampText } from "../text/time-text.ts";
+import { spanText, timestampText } from "../text/time-text.ts";
 import type { WindowRequest } from "./approval-window.ts";
 
 export type RequestedWindow = NonNullable<PlanHeader["window"]>;
@@ -21,7 +21,7 @@ export function timesOf({ at, until }: ShownWindow): { readonly at: number | und
 /** `from Sat 12 Jan 2030 22:00 CET until Sun 13 Jan 2030 02:00 CET`. */
 export function requestedText(window: ShownWindow, zone: string): string {
   const { at, until } = timesOf(window);
-  return `${at === undefined ? "" : `from ${appointmentText(at, zone)} `}until ${appointmentText(until, zone)}`;
+  return spanText({ from: at, until }, zone);
 }
 
 /** The part of an approval's times that lies in the window, or why there is none. */

@@ -1,6 +1,6 @@
 /** When calendars let a plan write, for the terminal and the console. */
 import { deviceRanges } from "../review/device-ranges.ts";
-import { DEFAULT_ZONE, appointmentText } from "./time-text.ts";
+import { DEFAULT_ZONE, spanText } from "./time-text.ts";
 import { counted, namesText } from "./value-text.ts";
 
 interface ShownSlot {
@@ -24,16 +24,6 @@ interface ShownFreeze {
   readonly until: string;
   readonly isActive: boolean;
   readonly reason: string;
-}
-
-/** `from Sat 11 Jan 2031 22:00 CET until Sun 12 Jan 2031 02:00 CET`. Times are epoch milliseconds. */
-export function spanText(
-  { from, until }: { readonly from?: number | undefined; readonly until?: number | undefined },
-  zone: string,
-): string {
-  const start = from === undefined ? [] : [`from ${appointmentText(from, zone)}`];
-  const end = until === undefined ? [] : [`until ${appointmentText(until, zone)}`];
-  return [...start, ...end].join(" ");
 }
 
 /** `r1, r2: from Sat 11 Jan 2031 22:00 CET until Sun 12 Jan 2031 02:00 CET (calendar core)`. */

@@ -20,6 +20,16 @@ export function appointmentText(time: number, zone: string): string {
   return `${weekday} ${day} ${month} ${year} ${hour}:${minute} ${zoneName(time, zone)}`;
 }
 
+/** `from Sat 11 Jan 2031 22:00 CET until Sun 12 Jan 2031 02:00 CET`. */
+export function spanText(
+  { from, until }: { readonly from?: number | undefined; readonly until?: number | undefined },
+  zone: string,
+): string {
+  const start = from === undefined ? [] : [`from ${appointmentText(from, zone)}`];
+  const end = until === undefined ? [] : [`until ${appointmentText(until, zone)}`];
+  return [...start, ...end].join(" ");
+}
+
 /** `CET` or `EST` where English has an abbreviation, otherwise the offset: `UTC+5:30`. */
 export function zoneName(time: number, zone: string): string {
   if (zone === DEFAULT_ZONE) return zone;

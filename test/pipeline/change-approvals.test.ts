@@ -154,7 +154,7 @@ describe("in Berlin, from Tuesday 1 January 2030", () => {
     expect((await approve("--hold")).text).toContain("cannot be held");
     await approve();
     expect(await site.plan(plan)).toMatchObject({ state: "held", window: SATURDAY });
-    expect((await lab.tenure(`plan apply ${plan}`)).text).toContain("from 2030-01-05 22:00:00 CET");
+    expect((await lab.tenure(`plan apply ${plan}`)).text).toContain("from Sat 5 Jan 2030 22:00 CET");
     expect(writesTo(device)).toHaveLength(0);
   });
 

@@ -236,7 +236,7 @@ test("a pull request that edits a held document is told how to share a window", 
   const held = await submit(port("1"), windowAt(3));
   const edit = await open(port("2", ["description", "uplink"]), windowAt(5));
   await edit.shows("plan", "failure", `plan ${held.plan}`);
-  expect(edit.comment()).toMatch(/03:00:00Z until .*same or a later window, and only then run: tenure plan lift/u);
+  expect(edit.comment()).toMatch(/03:00 UTC until .*same or a later window, and only then run: tenure plan lift/u);
   expect(edit.comment()).not.toContain("another file");
 
   await json("bob", "plan", "lift", held.plan);

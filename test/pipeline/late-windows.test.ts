@@ -183,7 +183,7 @@ test("a carried approval keeps the window of its calendar, and does not move to 
   await site.except(urgent);
   await site.apply(urgent);
   const second = await successor(first, "held");
-  expect(second.waitsFor).toContain("from 2030-04-06 22:00:00Z");
+  expect(second.waitsFor).toContain("from Sat 6 Apr 2030 22:00 UTC");
 
   // The plan is found stale in its window, and the device is then down until the window has ended.
   device.edit(DRIFT);
@@ -250,7 +250,9 @@ test("a stated window is not called that of a calendar, and a calendar is named 
   expect(await cli.ok(`plan show ${plan}`)).toContain("j1, j2: from Tue 2 Jul 2030 00:00 UTC (calendar j2 on j2");
   await site.api.post(`/plans/${plan}/approve`, { digest, at: "2030-07-06T22:00Z", until: "2030-07-06T23:00Z" });
   const text = await cli.ok(`plan show ${plan}`);
-  expect(text).toContain("waiting for the maintenance window from 2030-07-06 22:00:00Z until 2030-07-06 23:00:00Z.");
+  expect(text).toContain(
+    "waiting for the maintenance window from Sat 6 Jul 2030 22:00 UTC until Sat 6 Jul 2030 23:00 UTC.",
+  );
   expect(text).toContain("(as approved; allowed by calendar j2 on j2)");
 });
 

@@ -67,9 +67,9 @@ test("the review approves the terms, and the merge holds the plan", async () => 
   const { r1, open } = await lab("gitlab");
   const pull = await reviewed(await open(2000, `${SATURDAY}\nrollout: { canary: r2 }`));
   await pull.shows("review", "success", "Approved by bob");
-  expect(await pull.comment()).toMatch(/\(canary\): r2[^]*Maintenance window: from 2090-01-07 21:00:00Z until/u);
+  expect(await pull.comment()).toMatch(/\(canary\): r2[^]*Maintenance window: from Sat 7 Jan 2090 21:00 UTC until/u);
   expect(await pull.merge()).toMatchObject({ notes: [], ...ends("held") });
-  await pull.shows("apply", "pending", "is held, waiting for the maintenance window from 2090-01-07 21:00:00Z");
+  await pull.shows("apply", "pending", "is held, waiting for the maintenance window from Sat 7 Jan 2090 21:00 UTC");
   expect(mtuOn(r1)).toBeUndefined();
 });
 

@@ -2,8 +2,7 @@
 import { hasEnded, stateAt } from "../../../analysis/calendars/open-times.ts";
 import { LATEST_TIME } from "../../../plan/approval/approval-window.ts";
 import type { Reason } from "../../../plan/review/reason.ts";
-import { spanText } from "../../../plan/text/schedule-text.ts";
-import { DEFAULT_ZONE, appointmentText } from "../../../plan/text/time-text.ts";
+import { DEFAULT_ZONE, appointmentText, spanText } from "../../../plan/text/time-text.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import type { Calendar, Span } from "../../../services/documents/calendars/calendar-types.ts";
 import { closedAt, exceptionHint } from "./exception-hints.ts";

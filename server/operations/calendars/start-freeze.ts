@@ -2,8 +2,7 @@
 import type { StartedSubmission } from "../../../contract/api/common.ts";
 import type { StartFreezeRequest } from "../../../contract/api/freezes/requests.ts";
 import { LATEST_TIME, isOldStart } from "../../../plan/approval/approval-window.ts";
-import { spanText } from "../../../plan/text/schedule-text.ts";
-import { appointmentText } from "../../../plan/text/time-text.ts";
+import { appointmentText, spanText } from "../../../plan/text/time-text.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import type { Span } from "../../../services/documents/calendars/calendar-types.ts";
 import { readingAt } from "../../../services/documents/calendars/local-time.ts";

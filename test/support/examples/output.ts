@@ -15,7 +15,7 @@ const VOLATILE: readonly (readonly [RegExp, string])[] = [
   [/SHA256:[\w+/]{43}/gu, "KEY"],
   [/\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/gu, "UUID"],
   [/\b[0-9a-f]{7,}\b/gu, "HASH"],
-  [/\b\d{4}-\d\d-\d\d(?:[ T]\d\d:\d\d(?::\d\d(?:\.\d+)?)?Z?)?/gu, "TIME"],
+  [/\b\d{4}-\d\d-\d\d(?:[ T]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z| CES?T)?)?/gu, "TIME"],
   [/\b\d\d:\d\d:\d\dZ?/gu, "TIME"],
   [/\b[A-Z][a-z]{2} \d\d? [A-Z][a-z]{2} \d{4} \d\d:\d\d [A-Z]+/gu, "TIME"],
   [/(?<=127\.0\.0\.1(?::| port ))\d+/gu, "PORT"],
