@@ -168,9 +168,10 @@ function findingNotes(
   changes: readonly Change[],
   nodeText: NodeText,
 ): readonly Note[] {
-  const isWritten = touches(findings.some(isTouchedDrift) ? changes : []);
+  const isWritten = touches(findings.length === 0 ? [] : changes);
   return inDisplayOrder(findings).map((finding) => {
-    if (direction === "change" && isStandingFact(finding)) return bookkeeping(findingNote(finding, nodeText));
+    if (direction === "change" && isStandingFact(finding, isWritten))
+      return bookkeeping(findingNote(finding, nodeText));
     if (direction !== "change" || !isTouchedDrift(finding) || finding.op === "move" || isWritten(finding.path))
       return findingNote(finding, nodeText);
     const topic = finding.found === undefined ? "Already absent from the device" : "Already on the device";

@@ -58,15 +58,14 @@ const UNVERIFIABLE = {
 
 const STANDING_KINDS: ReadonlySet<Finding["kind"]> = new Set([
   "explicitness",
-  "server-default",
-  "unverifiable",
   "read-warning",
   "excluded-modules",
   "validation-standing",
 ]);
 
 /** It is true of the device with or without a change, and asks nothing of the change's reviewer. */
-export function isStandingFact(finding: Finding): boolean {
+export function isStandingFact(finding: Finding, isWritten: (path: string) => boolean): boolean {
+  if (finding.kind === "unverifiable" || finding.kind === "server-default") return !isWritten(finding.path);
   if (finding.kind === "unmanaged") return finding.effect === undefined;
   if (finding.kind === "left-alone") return finding.reason === "device-made" || finding.reason === "reserved";
   return STANDING_KINDS.has(finding.kind);

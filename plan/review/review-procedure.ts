@@ -15,7 +15,14 @@ import { reviewPlan, totalsText } from "./review-plan.ts";
 import type { FoldedWarning, PlanReview, ReviewBlock, ReviewTotals } from "./review.ts";
 import type { Abridged } from "./services/definition-lines.ts";
 import { remainingBreaks, withoutBreaks } from "./procedure/remaining-breaks.ts";
-import { type Previews, type StepDocuments, distinct, joinedHeader, undoingSteps } from "./procedure/step-documents.ts";
+import {
+  type Previews,
+  type StepDocuments,
+  distinct,
+  joinedHeader,
+  undoingSteps,
+  wayBackOf,
+} from "./procedure/step-documents.ts";
 import { type StepRole, isPlainWayBack, temporaryNotes, withEffectsOf } from "./procedure/temporary-steps.ts";
 
 interface Sources {
@@ -92,7 +99,9 @@ function roundParts(rounds: readonly Round[], namesDevices: boolean, sources: So
     if (changes.length === 0)
       forward.push({ name, isBack: false, notes: stepNotes(alike, drainedReadOf(steps, index)), warnings: [] });
     else {
-      const role = { name, until: names[undoing.get(index) ?? -1], isUndo: [...undoing.values()].includes(index) };
+      const undone = [...undoing].find(([, undo]) => undo === index)?.[0] ?? -1;
+      const directUndos = rounds.flatMap((round) => wayBackOf(round.steps[undone], sources.previews) ?? []);
+      const role = { name, until: names[undoing.get(index) ?? -1], directUndos };
       forward.push(forwardPart(role, changes, sources, isChecked));
       back.unshift(backPart(name, changes, sources));
     }
@@ -198,13 +207,8 @@ function sharedWarnings(parts: readonly Part[]): readonly FoldedWarning[] {
   return groupBy(all, ({ warning }) => JSON.stringify(warning)).map((same) => {
     const [{ part, warning }] = same;
     if (warning.isDeviceLimit === true || warning.text.includes(part.name)) return warning;
-    return {
-      ...warning,
-      text: `${namesText(
-        same.map((each) => each.part.name),
-        MAX_NAMED_STEPS,
-      )}: ${warning.text}`,
-    };
+    const steps = same.map((each) => each.part.name);
+    return { ...warning, text: `${namesText(steps, MAX_NAMED_STEPS)}: ${warning.text}` };
   });
 }
 

@@ -9,13 +9,15 @@ export function hasOtherSpelling(node: DataNode | undefined, name: string): bool
   return hasChildren(node) && [...node.children.values()].some((child) => hasOtherSpelling(child, name));
 }
 
-/** A wildcard, the parent of a subinterface, the number of a port alone, or an abbreviation such as `Gi1/0/5`. */
+/** A wildcard, a parent or subinterface, a part of a longer value, a port's number alone, or an abbreviation such as `Gi1/0/5`. */
 export function mayMean(value: string, name: string): boolean {
+  if (value === name) return false;
   const [text, wanted] = [value.toLowerCase().replaceAll(" ", ""), name.toLowerCase()];
-  if (text === wanted) return false;
   if (text.includes("*") || wanted.startsWith(`${text}.`)) return true;
+  const followers = text.split(wanted).slice(1);
+  if (followers.some((rest) => !/^\d/u.test(rest))) return true;
   const [[type, number], [wantedType, wantedNumber]] = [typeAndNumber(text), typeAndNumber(wanted)];
-  if (number === "" || number !== wantedNumber) return false;
+  if (number === "" || (number !== wantedNumber && !number.startsWith(`${wantedNumber}.`))) return false;
   return type === "" ? /\D/u.test(number) : isAbbreviation(type, wantedType) || isAbbreviation(wantedType, type);
 }
 

@@ -18,6 +18,10 @@ export function previewOf(step: Step | undefined, previews: Previews): StepDocum
   return step?.kind === "change" ? previews.get(step.plan) : undefined;
 }
 
+export function wayBackOf(step: Step | undefined, previews: Previews): StepDocuments | undefined {
+  return step?.kind === "change" ? previews.get(step.back ?? "") : undefined;
+}
+
 /** For each temporary step, the index of the step that undoes it: a `revert`, or the opposite change written out. */
 export function undoingSteps(steps: readonly Step[], previews: Previews): ReadonlyMap<number, number> {
   const undoing = new Map<number, number>();

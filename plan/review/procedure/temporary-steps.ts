@@ -9,8 +9,8 @@ export interface StepRole {
   readonly name: string;
   /** The name of the step that undoes it. */
   readonly until: string | undefined;
-  /** It undoes an earlier step of its round. */
-  readonly isUndo: boolean;
+  /** If it undoes an earlier step: that step's ways back, which were planned as if no other step followed. */
+  readonly directUndos: readonly StepDocuments[];
 }
 
 /** These effects arise while a step is written, whatever configuration it leads to. */
@@ -23,17 +23,22 @@ export function temporaryNotes({ until }: StepRole, previews: readonly StepDocum
   return [`Temporary: ${until} undoes it${services.length === 0 ? "" : overrides}.`];
 }
 
-/** The effects of a temporary step get their duration. An undo only returns to the configuration before that step. */
-export function withEffectsOf({ name, until, isUndo }: StepRole, { header, sections }: StepDocuments): StepDocuments {
-  const told = (effect: SectionEffect): SectionEffect | [] => {
-    if (WRITE_EFFECTS.has(effect.kind)) return effect;
-    if (isUndo) return [];
-    const isStatement = effect.kind !== "policy" && effect.kind !== "unknown";
-    return until !== undefined && isStatement
-      ? { ...effect, message: `${effect.message} from ${name} until ${until}` }
-      : effect;
+/** The effects of a temporary step get their duration. An undo keeps those that the steps in between have caused. */
+export function withEffectsOf(role: StepRole, { header, sections }: StepDocuments): StepDocuments {
+  const direct = role.directUndos.flatMap((each) => each.sections);
+  const withShownEffects = (section: PlanSection): PlanSection => {
+    const restoring = direct.filter(({ name }) => name === section.name).flatMap(({ effects = [] }) => effects);
+    const isAdded = ({ kind, message }: SectionEffect): boolean =>
+      WRITE_EFFECTS.has(kind) || !restoring.some((each) => each.message === message);
+    return { ...section, effects: (section.effects ?? []).filter(isAdded).map((each) => withDuration(each, role)) };
   };
-  return { header, sections: sections.map((each) => ({ ...each, effects: (each.effects ?? []).flatMap(told) })) };
+  return { header, sections: sections.map(withShownEffects) };
+}
+
+function withDuration(effect: SectionEffect, { name, until }: StepRole): SectionEffect {
+  const isState = !WRITE_EFFECTS.has(effect.kind) && effect.kind !== "policy" && effect.kind !== "unknown";
+  if (until === undefined || !isState) return effect;
+  return { ...effect, message: `${effect.message} from ${name} until ${until}` };
 }
 
 export function isPlainWayBack(step: StepDocuments | undefined, back: StepDocuments | undefined): boolean {

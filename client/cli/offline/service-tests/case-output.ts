@@ -15,7 +15,8 @@ import { placementText } from "../../../../services/ownership/draft/list-order.t
 export function caseOutput(compilation: OfflineCompilation): string {
   const { services, devices } = compiledServices(compilation);
   const changes = [...compilation.changes].sort((a, b) => compareText(a.name, b.name));
-  const lines = [...services].sort((a, b) => compareText(a.name, b.name)).flatMap(serviceLines);
+  const sorted = [...services].sort((a, b) => compareText(a.name, b.name));
+  const lines = sorted.flatMap((each) => serviceLines(each, `definition ${each.definition} ${each.version}`));
   lines.push(...[...compilation.removed].sort(compareText).map((name) => `service ${name}: removed`));
   for (const device of compilation.devices) {
     const { explanations = [], effects = [] } = devices.find((each) => each.device === device.name) ?? {};

@@ -5,10 +5,11 @@ import { chainText } from "../../../../services/nested/chain-text.ts";
 import { reviewExplanations } from "../../../../services/review/explanation-review.ts";
 import { blockText, reviewText } from "../../../../plan/review/review-text.ts";
 import { deviceBlocks, sharedNotes } from "../../../../plan/review/review-plan.ts";
+import { isBuiltInKind } from "../../../../plan/review/services/document-label.ts";
 import { foldWarnings } from "../../../../plan/review/fold-warnings.ts";
 
 export function compiledLines({ devices, services }: CompiledServices): readonly string[] {
-  const lines = services.flatMap(serviceLines);
+  const lines = services.flatMap((each) => serviceLines(each, shownDefinition(each)));
   for (const { device, items, explanations, findings, effects = [] } of devices) {
     const rows = items.map((each) => [
       each.absent === true ? "absent" : each.exclusive === true ? "exclusive" : each.relation,
@@ -34,15 +35,16 @@ export function compiledLines({ devices, services }: CompiledServices): readonly
   return lines;
 }
 
-export function serviceLines({
-  name,
-  definition,
-  version,
-  status,
-  allocations = [],
-}: CompiledService): readonly string[] {
+function shownDefinition({ definition, version }: CompiledService): string {
+  return isBuiltInKind(definition) ? `kind ${definition}` : `definition ${definition} ${version}`;
+}
+
+export function serviceLines(
+  { name, status, allocations = [] }: CompiledService,
+  definition: string,
+): readonly string[] {
   return [
-    `service ${name}, definition ${definition} ${version}: ${status}`,
+    `service ${name}, ${definition}: ${status}`,
     ...allocations.map(
       ({ pool, key, value }) => `  allocates ${value} from pool ${pool}${key === "" ? "" : ` for ${key}`}`,
     ),
