@@ -42,7 +42,9 @@ async function follow(guide: string, setup: string, folder = ""): Promise<void> 
         continue;
       }
       const [, plan = "", digest = ""] = /tenure approve (\S+) --digest (\w+)/u.exec(last) ?? [];
-      const { code, output } = await shell(setup + command.replace("PLAN", plan).replace("DIGEST", digest));
+      // Without a terminal, the printed command has a digest in place of the question.
+      const piped = command.replace(/^tenure approve PLAN(?! --digest)/u, "$& --digest DIGEST");
+      const { code, output } = await shell(setup + piped.replace("PLAN", plan).replace("DIGEST", digest));
       expect(code, `${command}\n${output}`).toBe(Number(/# exits with (\d)/u.exec(command)?.[1] ?? 0));
       expect(output, command).toContain(shown);
       last = output;
