@@ -115,7 +115,7 @@ describe.skipIf(lacksRouters).each(IS_LONG ? FRR_RELEASES : ["8.4"])("FRR %s", {
     await Promise.all([site?.stop(), r1?.stop(), r2?.stop()]);
   });
 
-  test("a new description fits in seven lines and has no warning", async () => {
+  test("a new description fits in ten lines and has no warning", async () => {
     expectQuiet(await cli.ok("load r1 @", "interface to-r2\n description core"), "description core");
     expectQuiet(await cli.ok(["set", "r1", "interface to-r2 description", "core"]), "description core");
   });

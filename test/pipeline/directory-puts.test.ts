@@ -204,7 +204,7 @@ describe("case 360: reverts", () => {
     await write(9000, "b");
     const other = await lab.put();
     expect([other.operations, mtuOn(device)]).toEqual([1, "1500"]);
-    expect(other.text).toMatch(/mtu is 1500, not 9000, since .*"broke OSPF"/u);
+    expect(other.text).toMatch(/mtu is 1500, but its file says 9000, since .*"broke OSPF"/u);
     await lab.put("--repair");
     expect(mtuOn(device)).toBe("9000");
   });
@@ -237,7 +237,9 @@ describe("case 360: reverts", () => {
 
     await lab.put("--repair");
     await lab.apply("set", "o1", MTU, "1400");
-    expect(await record()).toMatch(/^No changes; nothing was recorded\.\n\nNot corrected\n.*mtu is 1400, not 9000/u);
+    expect(await record()).toMatch(
+      /^No changes; nothing was recorded\.\n\nNot corrected\n.*mtu is 1400, but its file says 9000/u,
+    );
   });
 
   test("a revert stands after a refresh, and after its file moved to another origin", async () => {
@@ -329,7 +331,9 @@ describe("case 360: reverts", () => {
     await lab.write("one.yaml", ...ruled("k-one", ["k1"], [mtu(9000)]));
     await lab.apply("plan", "revert", (await lab.put()).plan);
     await lab.write("one.yaml", ...ruled("k-one", ["k1"], [mtu(9000)], { onRemove: "keep" }));
-    expect((await lab.put()).text).toMatch(/onRemove keep.*mtu is 1500, not 9000, since revision \d+ \(revert\)/su);
+    expect((await lab.put()).text).toMatch(
+      /onRemove keep.*mtu is 1500, but its file says 9000, since revision \d+ \(revert\)/su,
+    );
 
     const [definition = {}, service = {}] = ruled("k-one", ["k1"], [mtu(9000)], { onRemove: "keep" });
     await lab.write("one.yaml", definition);

@@ -63,7 +63,7 @@ test.each([
   await lab.accept(edge, "leaked routes");
   await dead.setNetwork("unreachable");
   const saysSo =
-    /Not corrected\n.*enabled is "false", not "true", since revision \d+ \(accepted drift\) by anna: "leaked routes"/u;
+    /Not corrected\n.*enabled is "false", but its file says "true", since revision \d+ \(accepted drift\) by anna: "leaked routes"/u;
 
   await lab.write("port.yaml", port(9000));
   const unrelated = await lab.put();

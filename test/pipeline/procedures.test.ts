@@ -71,7 +71,7 @@ test("on a CLI device, each step's commands are computed from the lines that the
   const load = (line) => ({ device: "sw1", text: `interface GigabitEthernet1/0/2\n ${line}\n` });
   const steps = [{ name: "drain", load: load("description drained") }, { load: load("speed 100") }, UNDRAIN];
   const plan = await lab.create({ steps });
-  expect(await lab.ok(`plan show ${plan.plan}`)).toMatch(
+  expect(await lab.ok(`plan show ${plan.plan} --full`)).toMatch(
     /Step 3 \(revert drain\): Commands for sw1.*description uplink/su,
   );
   expect(await site.apply(plan)).toMatchObject({ state: "applied" });

@@ -1,5 +1,7 @@
 /** The review of a harmless change is short and has no warning, on every kind of device. A risk still warns. */
-import { afterAll, describe, expect, test } from "vitest";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { exampleNetwork } from "../../client/cli/simulate/example-network.ts";
 import { platformOf } from "../../simulator/shell/releases.ts";
 import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
@@ -13,6 +15,10 @@ import { ciSet } from "../support/resources/ci-sets.ts";
 const site = await startSite({ skipsPauses: true });
 afterAll(() => site.stop());
 const cli = commandLine(site);
+const printed = async (line, input) => {
+  const { text } = await cli.tenure(line, input);
+  return text;
+};
 const [labSwitch, , labRouter] = exampleNetwork(3);
 
 async function labDevice(name, provider = "netconf", { settings, configXml } = labSwitch, more = {}) {
@@ -75,16 +81,16 @@ const FAMILIES = {
   },
 };
 
-test.for(Object.keys(FAMILIES))("%s: a new description fits in seven lines and has no warning", async (name) => {
+test.for(Object.keys(FAMILIES))("%s: a new description fits in ten lines and has no warning", async (name) => {
   const { start, port, path, text } = FAMILIES[name];
   await start(name);
   const put = (description) => resource("Interface", `${name}-port`, name, { name: port, description });
-  expectQuiet(await cli.ok(["set", name, path, "desk"]), "desk");
-  expectQuiet(await cli.ok(`load ${name} @`, text), "desk");
-  expectQuiet(await cli.ok("service put @", put("desk")), "desk");
+  expectQuiet(await printed(["set", name, path, "desk"]), "desk");
+  expectQuiet(await printed(`load ${name} @`, text), "desk");
+  expectQuiet(await printed("service put @", put("desk")), "desk");
   await cli.apply("service put @", put("desk"));
-  expectQuiet(await cli.ok("service put @", put("printer")), "printer");
-  expectQuiet(await cli.ok("service put @", put(undefined)), "desk");
+  expectQuiet(await printed("service put @", put("printer")), "printer");
+  expectQuiet(await printed("service put @", put(undefined)), "desk");
 });
 
 describe("in the lab of the tutorial", () => {
@@ -107,7 +113,7 @@ sw1
 
   test("a new VLAN is not called VLAN 1", async () => {
     const vlan = resource("VLAN", "cameras", "sw1", { id: 40, name: "cameras" });
-    expectQuiet(await cli.ok("service put @", vlan), 'vlan 40 config name "cameras"');
+    expectQuiet(await printed("service put @", vlan), 'vlan 40 config name "cameras"');
     expect(await cli.ok("service put @ --full", vlan)).toContain("+   kind VLAN\n");
     await cli.apply("service put @", vlan);
     expect(await cli.ok("service list")).not.toContain("VLAN 1");
@@ -157,7 +163,7 @@ describe("a procedure on adopted ports", () => {
   const DRAIN = { name: "drain", ...set("Ethernet2", "enabled", false) };
   const MTU = { name: "mtu", ...set("Ethernet1", "mtu", 9000) };
   const review = (steps, more = "") =>
-    cli.ok(
+    printed(
       `plan create --procedure @${more}`,
       `kind: procedure\nname: jumbo\neach: [r1, r2]\nsteps: ${JSON.stringify(steps)}\n`,
     );
@@ -184,6 +190,20 @@ describe("a procedure on adopted ports", () => {
     expect(text.match(/^Warning.*/gmu)).toEqual([expect.stringContaining("until step 3 (undrain).")]);
   });
 
+  test("warns of a harm that its undo does only because of a step in between", async () => {
+    await shell("c2", "eos-4.35");
+    const load = (text) => ({ load: { device: "c2", text } });
+    const steps = [
+      { name: "list", ...load("ip access-list GUESTS\n 10 permit ip any any\n") },
+      load("interface Ethernet1\n ip access-group GUESTS in\n"),
+      { revert: "list" },
+    ];
+    const file = `kind: procedure\nname: guests\nsteps: ${JSON.stringify(steps)}\n`;
+    expect(await printed("plan create --procedure @", file)).toMatch(
+      /^Warning: step 3 \(revert list\): c2: .*GUESTS/mu,
+    );
+  });
+
   test("warns of what remains, also if the drain has broken that service first", async () => {
     const text = await review([DRAIN, set("Ethernet2", "description", "lab"), { revert: "drain" }]);
     expect(text).toMatch(
@@ -195,13 +215,44 @@ describe("a procedure on adopted ports", () => {
   });
 });
 
-test("retiring adopted Native configuration gets one line for each object", async () => {
-  const filter = "set firewall family inet filter edge term";
-  const running = `set system syslog host 192.0.2.14 any notice
+describe("an adopted device with Native documents", () => {
+  const TERM = "set firewall family inet filter edge term";
+  const RUNNING = `set system syslog host 192.0.2.14 any notice
+set system syslog host 192.0.2.14 explicit-priority
 set interfaces irb unit 60 family inet address 10.60.0.1/24
-${filter} one from ttl 1\n${filter} one then count seen\n${filter} two then accept\n`;
-  await vendorDevice("j1", "junos", "juniper-junos", running);
-  const folder = `${site.folder}/j1`;
-  console.log(await cli.ok(`discover j1 --out ${folder}`));
-  console.log((await import("node:child_process")).execSync(`cat $(find ${folder} -type f)`).toString());
+${TERM} one from ttl 1\n${TERM} one then count seen\n${TERM} two then accept\n`;
+  const folder = join(site.folder, "j1");
+  const put = `service put ${folder} --origin net/j1 --prune`;
+  const file = join(folder, "devices", "j1.yaml");
+  let documents;
+  const review = (edit) => {
+    writeFileSync(file, documents.flatMap(edit).join("---\n"));
+    return printed(put);
+  };
+  const without = (text) => (document) => (document.includes(text) ? [] : document);
+
+  beforeAll(async () => {
+    await vendorDevice("j1", "junos", "juniper-junos", RUNNING);
+    await cli.ok(`discover j1 --out ${folder}`);
+    await cli.apply(`${put} --adopt`);
+    documents = readFileSync(file, "utf8").split(/^---\n/mu);
+  });
+
+  test("a server's new address gets one line, and no advice on removing services", async () => {
+    const text = await review((document) => document.replace("192.0.2.14", "192.0.2.15"));
+    expect(text.match(/existed before/gu), text).toHaveLength(1);
+    expect(text).not.toContain("onRemove");
+  });
+
+  test("a Native filter counts as read when an interface is deleted", async () => {
+    const text = await review(without("irb"));
+    expect(text).toContain("interface irb.60 is removed");
+    expect(text).not.toMatch(/incomplete|not read/u);
+  });
+
+  test("a deleted filter gets one line", async () => {
+    const text = await review(without("edge"));
+    expect(text.match(/existed before/gu), text).toHaveLength(1);
+    expect(text).not.toContain("onRemove");
+  });
 });

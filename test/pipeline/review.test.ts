@@ -28,12 +28,10 @@ test("cases 160 and 162: a plan is shown, approved at the prompt, listed and exp
   const devices = [...(await site.imported(["e1"])), ...(await site.imported(["e2"]))];
   expect(await run([...put(1600), "--apply"])).toMatchObject({ code: 2, out: "" });
   const applied = await run([...put(1600), "--apply", "--comment", "CHG-7"], answering("y"));
-  expect(applied).toMatchObject({ code: 0, out: expect.stringContaining("\u001b[32m  +     mtu 1600") });
+  expect(applied).toMatchObject({ code: 0, out: expect.stringContaining("\u001b[32m  +   mtu 1600") });
   const declined = await run([...put(9000), "--apply"], answering(""), { NO_COLOR: "1" });
-  expect(declined).toMatchObject({ code: 1, out: expect.stringContaining("\n  ~     mtu 1600 -> 9000\n") });
-  expect(declined.out).toMatch(
-    /2 to update, 0 to delete on 2 devices\.\n[^]*\nTo approve:\n.* --digest [0-9a-f]{64}\n$/u,
-  );
+  expect(declined).toMatchObject({ code: 1, out: expect.stringContaining("\n  ~   mtu 1600 -> 9000\n") });
+  expect(declined.out).toMatch(/^2 changes on 2 devices\.[^]*\nTo approve: tenure approve p-\w+\n$/mu);
   expect(devices.map((device) => mtuOn(device))).toEqual(["1600", "1600"]);
 
   expect(await titles("--open", "--device", "e2")).toEqual(["update service uplinks (mtu 1600 -> 9000)"]);
@@ -46,7 +44,7 @@ test("cases 160 and 162: a plan is shown, approved at the prompt, listed and exp
   const warning = /e2: first imported at revision 2.*--to 2/u;
   expect(await output("rollback", "--to", "1", "--preview")).toMatch(warning);
   const markdown = await output("rollback", "--to", "1", "--as", "markdown");
-  expect(markdown).toMatch(/^## Plan \S+: roll back to revision 1\n[^]*```diff\n[^]*\n- +mtu 1600/u);
+  expect(markdown).toMatch(/^## Change \S+: roll back to revision 1\n[^]*```diff\n[^]*\n- +mtu 1600/u);
   expect(markdown).toMatch(warning);
 });
 

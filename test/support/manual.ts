@@ -28,7 +28,7 @@ export function expectInManual(page: string, anchor: string, plan: string): void
 function excerptOf(plan: string): string {
   const paragraphs = plan.split("\n\n");
   const first = paragraphs.findIndex((each) => /^\S.* {2,}(?:removal of )?service /u.test(each));
-  const last = paragraphs.findIndex((each) => each.startsWith("To approve:"));
+  const last = paragraphs.findIndex((each) => /^\d+ changes? on /u.test(each));
   return paragraphs.slice(first, last).join("\n\n");
 }
 

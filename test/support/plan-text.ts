@@ -14,9 +14,10 @@ export function reviewPart(text: string): string {
   return /^[^]*?^\d+ changes? on .*/mu.exec(text)?.[0] ?? text;
 }
 
-/** Three more lines may follow the summary. */
+/** `text` is all that the command has printed. */
 export function expectQuiet(text: string, change: string): void {
   expect(text).toContain(change);
   expect(text).not.toMatch(/warning/iu);
-  expect(reviewPart(text).split("\n").length, text).toBeLessThanOrEqual(7);
+  expect(text).toMatch(/^To approve/mu);
+  expect(text.trimEnd().split("\n").length, text).toBeLessThanOrEqual(10);
 }

@@ -542,7 +542,7 @@ test("cases 242 and 251: plan show orders entries by the schema, and --max-lengt
 
   const { out } = await show("--as", "markdown", "--max-length", "2000");
   expect(out.length).toBeLessThanOrEqual(2000);
-  for (const part of ["port e1\n", "**Shortened.**", "202 to create", digest]) expect(out).toContain(part);
+  for (const part of ["port e1\n", "**Shortened.**", "202 changes", digest]) expect(out).toContain(part);
   expect(await show("--max-length", "2000")).toMatchObject({ code: 2, out: "" });
   for (const limit of ["1999", "2e3", ""])
     expect(await show("--as", "markdown", "--max-length", limit)).toMatchObject({ code: 2, out: "" });

@@ -245,7 +245,7 @@ describe.concurrent("a decommissioning plan", () => {
 
   test("needs the approvals of its devices", async () => {
     await site.imported(["core-1"]);
-    expect(await tenure(0, "device", "decommission", "core-1")).toContain("Needs 2 approvals");
+    expect(await tenure(0, "device", "decommission", "core-1")).toContain("It needs 2 approvals");
   });
 
   test("is refused during a transaction, and ends a quarantine", async () => {

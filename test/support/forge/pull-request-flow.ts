@@ -66,7 +66,7 @@ export function pullRequestFlow(gitea: () => Gitea): void {
       expect(planned).toMatchObject({ code: 0 });
       const digest = /Change digest: (\w{64})/u.exec(planned.out)?.[1];
       expect(await comment(number)).toMatch(
-        new RegExp(`1 to create[^]*Change digest: ${String(digest)}[^]*mtu 9000`, "u"),
+        new RegExp(`1 change on[^]*Change digest: ${String(digest)}[^]*mtu 9000`, "u"),
       );
       expect(await status(head)).toBe("success");
       expect(await lab.json("ci", "plan", "list")).toEqual([]);

@@ -81,10 +81,7 @@ const proposal: ProposalDocument = {
 
 test("each item with why; what is left alone by its name; definitions that go", () => {
   expect(proposalText(proposal)).toMatchInlineSnapshot(`
-    "Changes the desired configuration of 1 device. 2 warnings below.
-    Back to revision 4.
-
-      + create   ~ update   - delete
+    "Back to revision 4.
 
     Services
       + definition mtu 1
@@ -94,7 +91,7 @@ test("each item with why; what is left alone by its name; definitions that go", 
       Service ring is put
       Service spur is removed
 
-    r1                                                    rollback to revision 4
+    r1                                                    restored from revision 4
       ~ mtu 9000 -> 1500                                  (set by import)
       + port a                                            (set by service ring)
       ~ list                                              (set by import)
@@ -106,6 +103,8 @@ test("each item with why; what is left alone by its name; definitions that go", 
 
     Warning: r2: first imported at revision 6, after the rollback target. It loses whatever its removed services own. To return to its imported configuration, use --to 6.
     Warning: r3: removed since, and not changed.
+
+    Changes the desired configuration of 1 device.
 
     "
   `);
@@ -133,7 +132,7 @@ test("devices stand in the order of their names, a value that was not there come
 test("a way back that changes no item says so", () => {
   const explanations = proposal.explanations.filter(({ kind }) => kind === "left-alone");
   const text = proposalText({ ...proposal, explanations, services: [], definitions: [], statuses: [], wishes: [] });
-  expect(text).toMatch(/^No configuration changes\.[^]*and not changed\./);
+  expect(text).toMatch(/and not changed\.\n\nNo configuration changes\./);
 });
 
 test("what was recorded names the devices that lack it, and only those", () => {
@@ -174,11 +173,7 @@ test("a preview keeps the order of new entries, names each cause, and shares a b
   const wishes = ["1", "2"].map((number) => ({ device: `d-${number}`, name: `r${number}` }));
   const put = { ...proposal, kind: "put", to: undefined, definitions: [], statuses: [], explanations, wishes };
   expect(proposalText(put)).toMatchInlineSnapshot(`
-    "Changes the desired configuration of 2 devices. 4 warnings below.
-
-      + create   ~ update   - delete   > move
-
-    Services
+    "Services
       Service ring is put
       Service spur is removed
 
@@ -192,13 +187,14 @@ test("a preview keeps the order of new entries, names each cause, and shares a b
       - port a                                            (existed since revision 1; removal of service spur)
       -   note                                            (deleted with port a; removal of service spur)
 
+      Deletes port a, which existed before service spur
       Kept: acl (referenced by use 0, use 1, use 2, use 3, use 4, use 5, use 6, use 7, use 8, use 9, use 10, use 11, use 12, use 13, use 14, use 15, use 16, use 17, use 18, use 19, use 20), set by import
-      Service ring takes ownership of the existing name, unchanged since revision 2
 
-    Warning: r1, r2: overrides mtu 1500 of service old. Cause: service ring.
-    Warning: r1, r2: deletes port a, which existed before service spur. With onRemove: restore, a removal keeps this node.
     Warning: r1, r2: also deletes port a note, which no service owns.
+    Warning: r1, r2: overrides mtu 1500 of service old. Cause: service ring.
     Warning: r1, r2: service ring depends on vrf, which does not exist.
+
+    Changes the desired configuration of 2 devices.
 
     "
   `);

@@ -52,9 +52,7 @@ test("a revision diff shows nodes, owners, statuses and module sets as a plan wo
       .map((line) => line.text ?? line)
       .join("\n"),
   ).toMatchInlineSnapshot(`
-    "  + create   ~ update   - delete
-
-    Services
+    "Services
       ~ definition d 1 -> 2                               (text 11111111 -> 22222222)
       - service c
       -   targets r2

@@ -162,8 +162,7 @@ describe("plan documents", () => {
     expect(valueOf(parseHeaderDocument(headerDocument(affecting), same))).toEqual(affecting);
     expect(headerDocument(header)).not.toContain("affected");
     expect(planText(affecting, [])).toMatchInlineSnapshot(`
-      "No device changes. This plan updates desired state only. 1 warning below.
-      Updates desired state only. Nothing is sent to devices.
+      "Updates desired state only. Nothing is sent to devices.
       Needs 1 approval, not from its author (policy default).
 
       Services
@@ -171,6 +170,8 @@ describe("plan documents", () => {
 
       Warning: breaks service west
         service west becomes inconsistent (r1: requires net, finds nothing; r1: requires net mtu 9000, finds 1300; and 3 more).
+
+      No device changes. This plan updates desired state only.
       "
     `);
   });
@@ -274,11 +275,8 @@ describe("who is asked", () => {
 describe("the text form", () => {
   it("shows devices, causes, values before and after, what stays and why, and findings", () => {
     expect(planText(header, [section()])).toMatchInlineSnapshot(`
-      "Plan: 3 to create, 2 to update, 2 to delete on 1 device. 1 warning below.
-      All-or-nothing: if one device fails, the others are rolled back.
+      "All-or-nothing: if one device fails, the others are rolled back.
       Needs 1 approval, not from its author (policy default).
-
-        + create   ~ update   - delete
 
       r1
           net
@@ -295,10 +293,11 @@ describe("the text form", () => {
         +   size 5                                          (drift)
         -   seconds 60                                      (deleted implicitly)
 
+        Deletes net vrf old, which existed before service web
         Kept: net vrf x (required by service b; net vrf x y is also owned by service c; referenced by net z)
         Default value, set explicitly only in the desired configuration: net enabled true
 
-      Warning: r1: deletes net vrf old, which existed before service web. With onRemove: restore, a removal keeps this node.
+      7 changes on 1 device (2 deletions).
       "
     `);
   });

@@ -70,7 +70,7 @@ describe("the text of a plan", () => {
     const operations = Array.from({ length: 300 }, (_, port) => mtu(port));
     operations.push({ ...mtu(0), op: "create", path: "/if:interfaces/interface[name='lo']", after: { name: "lo" } });
     const lines = planText(header(), [section({ operations })]).split("\n");
-    expect(lines.at(-2)).toBe("Plan: 1 to create, 300 to update, 0 to delete on 1 device.");
+    expect(lines.at(-2)).toBe("301 changes on 1 device.");
     expect(lines.filter((line) => line.startsWith("  ~ "))).toHaveLength(300);
   });
 
@@ -107,13 +107,10 @@ describe("the text of a plan", () => {
     expect(
       planText(plan, [section({ name: "r2", operations: [mtu(1)] }), section({ name: "r1" })]),
     ).toMatchInlineSnapshot(`
-      "Plan: 0 to create, 1 to update, 0 to delete on 1 device. 1 warning below.
-      All-or-nothing: if one device fails, the others are rolled back.
+      "All-or-nothing: if one device fails, the others are rolled back.
       Limited to /if:interfaces.
       Applies even if unrelated configuration changes first.
       Needs 1 approval, not from its author (policy another-person).
-
-        + create   ~ update   - delete
 
       r1 (no changes)
 
@@ -123,6 +120,8 @@ describe("the text of a plan", () => {
         ~     mtu 1500 -> 9000
 
       Warning: r3: could not be read. Nothing is planned.
+
+      1 change on 1 device.
       "
     `);
   });
@@ -153,11 +152,8 @@ describe("the text of a plan", () => {
       },
     ];
     expect(planText(header(), [section({ operations: [mtu(0)], services })])).toMatchInlineSnapshot(`
-      "Plan: 0 to create, 1 to update, 0 to delete on 1 device. 2 warnings below.
-      All-or-nothing: if one device fails, the others are rolled back.
+      "All-or-nothing: if one device fails, the others are rolled back.
       Needs 1 approval, not from its author (policy another-person).
-
-        + create   ~ update   - delete
 
       r1                                                    service web
           interfaces
@@ -167,8 +163,10 @@ describe("the text of a plan", () => {
         Kept: b (referenced by c)
         Kept: interfaces interface eth0 mtu 9000 (also owned by service web)
 
-      Warning: r1: deletes a, which existed with value "x" before service gone. With onRemove: restore, a removal keeps this node.
+      Warning: r1: deletes a, which was "x" before service gone. To get earlier values back, use onRemove: restore.
       Warning: r1: overrides interfaces interface eth0 mtu 1500 of service old.
+
+      1 change on 1 device.
       "
     `);
   });
@@ -183,11 +181,8 @@ describe("the text of a plan", () => {
       { ...drift, scope: "unrelated", op: "replace", path: "/if:e", expected: 5, found: 6 },
     ];
     expect(planText(header({ direction: "accept" }), [section({ findings })])).toMatchInlineSnapshot(`
-      "Plan: 1 to create, 1 to update, 1 to delete, 1 to move in the desired configuration of 1 device.
-      Updates desired state only. Nothing is sent to devices.
+      "Updates desired state only. Nothing is sent to devices.
       Needs 1 approval, not from its author (policy another-person).
-
-        + create   ~ update   - delete   > move
 
       r1                                                    accepted drift
         - a 1
@@ -197,6 +192,8 @@ describe("the text of a plan", () => {
         > d 1
 
         Out-of-band change, not corrected by this plan: e: desired 5, running 6
+
+      4 changes in the desired configuration of 1 device (1 deletion).
       "
     `);
   });

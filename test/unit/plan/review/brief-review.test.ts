@@ -2,12 +2,15 @@ import { expect, test } from "vitest";
 import { linesText } from "../../../../client/cli/output/terminal-text.ts";
 import { briefReview } from "../../../../plan/review/brief/brief-review.ts";
 import { reasonsByCause } from "../../../../plan/review/brief/stale-reasons.ts";
+import { editTitle } from "../../../../plan/review/plan-title.ts";
+import { notCorrectedBlocks } from "../../../../plan/review/services/difference-text.ts";
 import { reviewPlan } from "../../../../plan/review/review-plan.ts";
 import { reviewText } from "../../../../plan/review/review-text.ts";
 import { clipped } from "../../../../plan/text/value-text.ts";
 import { previewReport } from "../../../../server/integrations/ci/report-text.ts";
 import { deviceReason, reasonMessages } from "../../../../plan/review/reason.ts";
 
+const TERMS = { direction: "change", policy: "all-or-nothing", scope: { kind: "proposal" } };
 const upTo = (count) => Array.from({ length: count }, (_, index) => index + 1);
 const leaf = (port, name = "mtu") => `/net:ports/port[name='e${port}']/${name}`;
 const lines = (port, more) => ["mtu", "speed", "vlan", "name"].map((name) => ({ path: leaf(port, name), ...more }));
@@ -31,10 +34,7 @@ function adoption(first = {}, header = {}) {
     })),
   );
   const approval = { policy: "default", approvals: 1, author: "may-approve" };
-  return reviewPlan(
-    { direction: "change", scope: { kind: "proposal" }, approval, revisionBody: "b", instances, ...header },
-    sections,
-  );
+  return reviewPlan({ ...TERMS, approval, revisionBody: "b", instances, ...header }, sections);
 }
 
 const brief = (review) => linesText(reviewText(briefReview(review, "--full")));
@@ -74,17 +74,53 @@ test("kept nodes are counted; deletions and overrides are not", () => {
   const lost = [...lines(2, { kind: "removed", unowned: true }), ...lines(3, { kind: "overrides", overridden: "x" })];
   const text = brief(adoption({ services: [{ service: "old", lines: [...kept, ...lost] }] }));
   expect(text).toContain("r1: Kept for service new: 4 nodes in 1 object (port e1)");
-  expect(text.match(/^Warning: r1: (also deletes|overrides)/gmu)).toHaveLength(8);
+  expect(text.match(/^Warning: r1: (also deletes|overrides)/gmu)).toHaveLength(5);
+  expect(text).toMatch(/also deletes ports port e2 mtu, .* name, .* speed, .* vlan, which no service owns/u);
 });
 
-test("the limits of a device are warnings only beside a risky change", () => {
+test("a missing rollback timer is a warning only beside a change that may cut management access", () => {
   const write = { protocol: "restconf", commitClass: "direct", saving: "saved" };
   const shown = (impact) => brief(adoption({ write, operations: [change("r1-e1", { impact })] }));
-  expect(shown("ordinary")).toContain("Limits of r1: no automatic rollback.");
+  expect(shown("ordinary")).toContain("\nr1: no automatic rollback.");
   expect(shown("ordinary")).not.toContain("Warning");
-  expect(shown("session-reset")).toContain("Warning: r1: no automatic rollback");
+  for (const impact of ["management-path", "whole-device", "session-reset"])
+    expect(shown(impact)).toContain("Warning: r1: no automatic rollback");
   const operations = [change("r1-e1", { op: "delete", after: undefined })];
-  expect(brief(adoption({ write, operations }))).toContain("Warning: r1: no automatic rollback");
+  expect(brief(adoption({ write, operations }))).not.toContain("Warning");
+  const findings = [{ kind: "management-path-unknown", path: "/", missing: ["address"] }];
+  expect(brief(adoption({ write, operations, findings })).match(/^Warning: r1: \w+ \w+/gmu)).toEqual([
+    "Warning: r1: cannot identify",
+    "Warning: r1: no automatic",
+  ]);
+});
+
+test("a node that cannot be compared is stated if the plan writes it", () => {
+  const findings = [1, 2].map((port) => ({ kind: "unverifiable", path: leaf(port), reason: "secret-text" }));
+  const review = adoption({ operations: [change("r1-e1")], findings });
+  expect(brief(review).match(/Not compared: \S+ \S+ \S+/gu)).toEqual(["Not compared: ports port e1"]);
+  expect(linesText(reviewText(review)).match(/Not compared/gu)).toHaveLength(2);
+});
+
+test.each([
+  [leaf(1, "enabled"), false, "set ports port e1 enabled false"],
+  [leaf(1, "description"), "desk 4", 'set ports port e1 description "desk 4"'],
+  [leaf(1, "password"), "word", "set ports port e1 password"],
+  [leaf(1, "key"), { secret: "k:abababababab" }, "set ports port e1 key"],
+])("the title of an edit of %s has its value, unless that may be a secret", (path, after, title) => {
+  expect(editTitle([change("s", { path, after })])).toBe(title);
+});
+
+test.each([
+  [{ path: leaf(1, "shutdown"), requirement: "absent" }, "ports port e1 is shut down, but its file says enabled"],
+  [{ path: leaf(1, "enabled"), required: true, found: false }, "ports port e1 is shut down, but its file says enabled"],
+  [{ path: leaf(1, "shutdown"), requirement: "present" }, "ports port e1 is enabled, but its file says shut down"],
+  [{ path: leaf(1), required: 9000 }, "ports port e1 mtu is not set, but its file says 9000"],
+  [{ path: leaf(1, "lldp"), requirement: "absent" }, "ports port e1 lldp is configured, but its file rules it out"],
+])("an override is stated as a fact about the network: %j", (fields, text) => {
+  const [{ notes }] = notCorrectedBlocks({
+    notCorrected: [{ service: "s", reason: "override", devices: ["r1"], ...fields }],
+  });
+  expect(notes[0]).toContain(`service s on r1: ${text},`);
 });
 
 test("an adoption shows the text of unrelated documents, and of a rule that may replace another", () => {

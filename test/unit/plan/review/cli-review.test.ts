@@ -24,7 +24,7 @@ function review(fields, header = {}) {
   const orders = { m: listOrders(schema, listsToOrder(section), dialectOf(schema).root) };
   const approval = { policy: "default", approvals: 1, author: "may-approve" };
   return reviewPlan(
-    { direction: "change", scope: { kind: "proposal" }, approval, ...header },
+    { direction: "change", policy: "all-or-nothing", scope: { kind: "proposal" }, approval, ...header },
     [section],
     undefined,
     orders,
@@ -73,8 +73,29 @@ test("accepted drift replaces the desired line with the running one", () => {
 test("writing line by line is a limit of the device, even beside a deletion", () => {
   const write = { protocol: "cli", commitClass: "direct", saving: "saved", sequence: "ordered" };
   const brief = briefReview(review({ write, operations: [operation([], ["ntp a"], [])] }));
-  expect(brief.terms).toContain("Limits of r1: not atomic; no lock.");
-  expect(brief.foldedWarnings).toMatchObject([{ text: expect.stringContaining("no automatic rollback") }]);
+  expect(brief.terms).toContain("r1: no automatic rollback; not atomic; no lock.");
+  expect(brief.foldedWarnings).toEqual([]);
+});
+
+test.each([
+  ["switchport access vlan 10", "switchport access vlan 40", "switchport access vlan 10 -> 40"],
+  ["description to core 1", "description to core 2", "description to core 1 -> to core 2"],
+  ["ip address 10.0.0.1/24", "ip address 10.0.0.1/24 secondary", "ip address 10.0.0.1/24 -> 10.0.0.1/24 secondary"],
+  ["no cdp enable", "cdp enable", "no cdp enable -> cdp enable"],
+])("%s and its replacement are one line", (before, after, text) => {
+  const { blocks } = briefReview(review({ operations: [operation(["bgp 1", "vrf A"], [before], [after])] }));
+  expect(blocks[0].lines).toMatchObject([
+    { kind: "context", text: "bgp 1 > vrf A" },
+    { kind: "update", text },
+  ]);
+});
+
+test("the commands are left to the full review only if they say no more than the diff", () => {
+  const operations = [operation(["port e1"], ["mtu 1500"], ["mtu 9000"])];
+  const titles = (...commands) =>
+    briefReview(review({ operations, cli: { commands, warnings: [] } })).blocks.map(({ title }) => title);
+  expect(titles("port e1", " mtu 9000", " exit")).toEqual(["r1"]);
+  expect(titles("port e1", " no mtu", " mtu 9000", " exit")).toEqual(["r1", "Commands for r1"]);
 });
 
 test("the title of an edit names its line, or the blocks of several", () => {

@@ -45,7 +45,7 @@ describe("case 240", () => {
   test("one line names the broken services, and each fact is below it once", () => {
     expect(review.foldedWarnings.map(({ text, details }) => [text, details.length])).toEqual([
       ["breaks services cust9, cust10, red", 30],
-      ["r1: 10 nodes that no service owns are also deleted.", 10],
+      ["r1: 10 objects lose nodes that no service owns.", 10],
     ]);
     expect(review.warnings).toHaveLength(43);
   });
@@ -105,7 +105,7 @@ describe("case 251", () => {
     const text = markdown(large, limit);
     expect(text.length).toBeLessThanOrEqual(limit);
     expect(text.length).toBeGreaterThan(limit - 100);
-    for (const part of ["eth0 is shut down", "2000 to create", "disruptive (1)", DIGEST, "tenure plan show p-1 --full"])
+    for (const part of ["eth0 is shut down", "2000 changes", "disruptive (1)", DIGEST, "tenure plan show p-1 --full"])
       expect(text).toContain(part);
     expect(text.match(/^```/gmu)).toHaveLength(4);
     expect(text).toContain(`${2000 - text.match(/tenant-/gu).length} of 2000 changes`);

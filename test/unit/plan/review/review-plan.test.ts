@@ -93,7 +93,7 @@ describe("review", () => {
       'e2: Out-of-band change, not corrected by this plan: contact: desired "noc", running "lab"',
     ]);
     expect(review.warnings).toEqual(["core: this change may cut management access."]);
-    expect(review.summary).toBe("Plan: 0 to create, 5 to update, 0 to delete on 5 devices.");
+    expect(review.summary).toBe("5 changes on 5 devices.");
   });
 
   test("a risk to a device comes after the warnings about single nodes", () => {

@@ -28,6 +28,12 @@ test("a patch keeps its indentation, and a line that looks like a header stays a
   ]);
 });
 
+test("a heading names the block of the first changed line, not that of the lines before it", () => {
+  const before = "acl ADMINS\n permit a\n permit b\n permit c\nport 1\n description a\n";
+  const { patch } = unifiedDiff(before, before.replace("description a", "description b"));
+  expect(patchRows(patch)[0].text).toBe("From line 3, in port 1");
+});
+
 test("thousands of edits in 20,000 lines stay single edits, each below the blocks that it is in", () => {
   const port = (number: number, mtu: number) => `  port ${number}\n${"    set\n".repeat(7)}    mtu ${mtu}\n    up\n`;
   const ports = Array.from({ length: 2000 }, (_, number) => number);
