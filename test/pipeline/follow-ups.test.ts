@@ -227,7 +227,7 @@ test.concurrent("management access on a direct device is changed only with an ex
   expect(failureOf(await site.submit(jumbo("h", ["h1"]))).message).toMatch(/^h1: .*--allow-management-path/u);
   const plan = await site.put(jumbo("h", ["h1"]), { managementPath: "allow" });
   const { out } = await tenure("plan", "show", plan.plan);
-  expect(out).toContain("netconf, commit class direct");
+  expect((await tenure("plan", "show", plan.plan, "--full")).out).toContain("netconf, commit class direct");
   expect(out).toContain("Warning: h1: no automatic rollback");
   expect((await approve(plan, "--at", "+2h", "--until", "+3h")).out).toContain(
     "held, waiting for the maintenance window from",

@@ -9,7 +9,8 @@ const applied = (name, ...state) => ({ name, kind: "applied", state });
 
 function comment(outcomes, limit = 65_000) {
   const approval = { policy: "default", approvals: 1, author: "may-approve" };
-  const review = reviewPlan({ direction: "change", scope: { kind: "proposal" }, approval, instances: [] }, []);
+  const header = { direction: "change", policy: "all-or-nothing", scope: { kind: "proposal" }, approval };
+  const review = reviewPlan(header, []);
   const job = { id: "j-1", directory: "net", commit: { id: "a".repeat(40) }, notes: [] };
   const facts = { plan: "p-1", digest: "d", state: "applied", approvers: [], earlier: [], outcomes };
   return outcomeReport(job, facts, { review, limit }).text;

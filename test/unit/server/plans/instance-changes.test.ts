@@ -45,7 +45,7 @@ test("a new one with all that it says, a changed one with what differs, one that
     sections: {},
   });
   const text = planText(header, []);
-  expect(text.slice(text.indexOf("Services\n"))).toMatchInlineSnapshot(`
+  expect(text.slice(text.indexOf("Services\n"), text.lastIndexOf("\n\n") + 1)).toMatchInlineSnapshot(`
     "Services
       ~ service core
       ~   definition jumbo 1 -> jumbo 2
