@@ -13,7 +13,7 @@ import { namesText } from "../../../plan/text/value-text.ts";
 import { packageVersion } from "../../../runtime/package-version.ts";
 import type { PlanDocuments, SavedPlan } from "./plan-file.ts";
 import { type Reader, approveCommand, canApprove, nextLines } from "./next-steps.ts";
-import { createdText, stateLines, verdictLines } from "./plan-text.ts";
+import { createdText, isTicket, stateLines, verdictLines } from "./plan-text.ts";
 import { runLines } from "./run-lines.ts";
 import { shownTitle } from "../../../contract/attribution.ts";
 import { briefReview, quietReview } from "../../../plan/review/brief/brief-review.ts";
@@ -87,7 +87,7 @@ export function planDisplay(plan: PlanDetail, documents: PlanDocuments, extent: 
 function titleLine(plan: PlanDetail): string {
   const change = plan.change?.id ?? plan.plan;
   const ids = change === plan.plan ? change : `${change}, plan ${plan.plan}`;
-  return `Change ${ids}: ${shownTitle(plan)}${plan.comment === undefined ? "" : ` (${plan.comment})`}`;
+  return `Change ${ids}: ${shownTitle(plan)}${isTicket(plan.comment) ? ` (${plan.comment})` : ""}`;
 }
 
 /** A plan file holds no state or outcomes. */

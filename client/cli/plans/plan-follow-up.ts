@@ -25,7 +25,7 @@ export function addPlanFollowUps(plan: Command, cli: CliRun): void {
       noWait(),
     ],
     run: async ({ session, args, options: { back, step, wait } }) => {
-      const params = { plan: await standingPlan(session, argument(args, 0)) };
+      const params = { plan: await standingPlan(session, argument(args, 0), "same-change") };
       const reply = await session.api.call("POST /v1/plans/:plan/continue", { params, body: { back, step } });
       if (reply.notice !== undefined) session.remark(reply.notice);
       if (!wait) return printDecision(session, reply);
@@ -42,7 +42,7 @@ export function addPlanFollowUps(plan: Command, cli: CliRun): void {
     options: [waitForDevices(), noWait()],
     run: async ({ session, args, options }) => {
       const reply = await session.api.call("POST /v1/plans/:plan/retry", {
-        params: { plan: await standingPlan(session, argument(args, 0)) },
+        params: { plan: await standingPlan(session, argument(args, 0), "same-change") },
         body: { devices: args.slice(1), waitForDevices: options.waitForDevices },
       });
       if (reply.notice !== undefined) session.remark(reply.notice);
@@ -66,7 +66,7 @@ export function addPlanFollowUps(plan: Command, cli: CliRun): void {
     ],
     run: async ({ session, args, options }) => {
       const started = await session.api.call("POST /v1/plans/:plan/refresh", {
-        params: { plan: await standingPlan(session, argument(args, 0)) },
+        params: { plan: await standingPlan(session, argument(args, 0), "any") },
         body: { ...(await permissions(options)), asShown: options.asShown },
       });
       return followChange(session, started, options, { isLoad: options.asShown === true });
@@ -80,7 +80,7 @@ export function addPlanFollowUps(plan: Command, cli: CliRun): void {
     options: changeFlags("that of the reverted plan"),
     run: async ({ session, args, options }) => {
       const started = await session.api.call("POST /v1/plans/:plan/revert", {
-        params: { plan: await standingPlan(session, argument(args, 0)) },
+        params: { plan: await standingPlan(session, argument(args, 0), "any") },
         body: await changeOptions(options),
       });
       return followChange(session, started, options);

@@ -79,12 +79,18 @@ export function createdText(
   return `Created by ${peopleText(author, { requestedBy, agent })}, ${when}.`;
 }
 
+/** A comment that fits in the heading, and cannot end its parentheses there. */
+export function isTicket(comment: string | undefined): boolean {
+  return comment !== undefined && /^[^()\n]{1,60}$/u.test(comment);
+}
+
 /** The window, and the facts outside the digest. Texts of people are quoted, so that none reads as a fact. */
 export function stateLines(plan: PlanDetail): readonly string[] {
   const until = plan.state === PlanState.held ? undefined : plan.window?.until;
   const created = createdText(plan, plan.requestedWindow);
   return [
     plan.state === PlanState.waiting ? `${created} ${stateText(plan)}` : created,
+    ...(plan.comment === undefined || isTicket(plan.comment) ? [] : [`Comment: ${JSON.stringify(plan.comment)}`]),
     ...(shownTitle(plan) === plan.title ? [] : [`Summary: ${JSON.stringify(plan.title)}`]),
     ...(plan.commit?.pullRequest === undefined ? [] : [`Pull request: ${plan.commit.pullRequest.url}`]),
     ...(plan.commit === undefined ? [] : [`Commit: ${commitText(plan.commit)}`]),

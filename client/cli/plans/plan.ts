@@ -73,7 +73,8 @@ export function addPlan(program: Command, cli: CliRun): void {
     usage: "watch <plan>",
     summary: "Follow a plan until it ends. Exit code 0 only if all of it is applied.",
     examples: ["tenure plan watch p-abcdefgh"],
-    run: async ({ session, args }) => followPlan(session, await standingPlan(session, argument(args, 0))),
+    run: async ({ session, args }) =>
+      followPlan(session, await standingPlan(session, argument(args, 0), "same-change")),
   });
 
   addCommand<ApproveOptions>(plan, cli, {
@@ -111,7 +112,7 @@ export function addPlan(program: Command, cli: CliRun): void {
     examples: ["tenure plan apply p-abcdefgh"],
     options: [waitForDevices(), noWait()],
     run: async ({ session, args, options }) => {
-      const id = await standingPlan(session, argument(args, 0));
+      const id = await standingPlan(session, argument(args, 0), "same-change");
       const reply = await session.api.call("POST /v1/plans/:plan/apply", {
         params: { plan: id },
         body: { waitForDevices: options.waitForDevices },
@@ -127,7 +128,7 @@ export function addPlan(program: Command, cli: CliRun): void {
     options: [option("--comment <text>", "the reason, recorded in the audit log")],
     run: async ({ session, args, options }) => {
       const reply = await session.api.call("POST /v1/plans/:plan/lift", {
-        params: { plan: await standingPlan(session, argument(args, 0)) },
+        params: { plan: await standingPlan(session, argument(args, 0), "same-change") },
         body: { comment: options.comment },
       });
       session.result(
@@ -146,7 +147,7 @@ export function addPlan(program: Command, cli: CliRun): void {
     options: [option("--reason <text>", "the reason, recorded in the audit log").makeOptionMandatory()],
     run: async ({ session, args, options }) => {
       const reply = await session.api.call("POST /v1/plans/:plan/except", {
-        params: { plan: await standingPlan(session, argument(args, 0)) },
+        params: { plan: await standingPlan(session, argument(args, 0), "same-change") },
         body: { reason: options.reason },
       });
       session.result(reply, () => [
@@ -172,8 +173,8 @@ export function addPlan(program: Command, cli: CliRun): void {
         option("--comment <text>", "the reason, recorded with the plan").makeOptionMandatory(name === "reject"),
       ],
       run: async ({ session, args, options }) => {
-        // A script may withdraw the plan that it has just refreshed.
-        const id = name === "withdraw" ? argument(args, 0) : await standingPlan(session, argument(args, 0));
+        // A script may withdraw or reject the plan that it has just refreshed.
+        const id = await standingPlan(session, argument(args, 0), name === "cancel" ? "any" : "same-change");
         const reply = await session.api.call(`POST /v1/plans/:plan/${name}`, {
           params: { plan: id },
           body: { comment: options.comment },
