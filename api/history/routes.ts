@@ -12,6 +12,7 @@ import { exportSecrets } from "../../server/inventory/secrets/export-secrets.ts"
 import { auditBeforeReply } from "../identity/audit-requests.ts";
 import { callerOf } from "../identity/caller.ts";
 import { refuseUnknownDocument } from "../http/newer-kinds.ts";
+import { readPastTime } from "../../server/base/read-instant.ts";
 import { route } from "../http/route.ts";
 import { shownDocument } from "../../server/intent/history/shown-document.ts";
 import { redactedBlame, redactedHistory } from "../../server/integrations/agents/redact-nodes.ts";
@@ -26,7 +27,8 @@ export function addHistoryRoutes(app: FastifyInstance, context: RequestContext, 
     return configurationText(context, params.device, query);
   });
   route(app, "POST /v1/devices/:device/secret-export", async ({ params, body, request }) => {
-    const exported = await exportSecrets(context, params.device, body);
+    const at = body.at && new Date(readPastTime(body.at, context.timeZone, Date.now())).toISOString();
+    const exported = await exportSecrets(context, params.device, { ...body, at });
     const { name, version, revision } = exported;
     const detail = version === undefined ? `desired state at revision ${revision}` : `running version ${version}`;
     await auditBeforeReply(request, store.audit, { subject: name, detail });

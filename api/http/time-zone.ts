@@ -1,16 +1,17 @@
 import type { FastifyInstance } from "fastify";
-import { readTypedTime } from "../../analysis/calendars/typed-time.ts";
 import { TIME_ZONE_HEADER } from "../../contract/api/protocol.ts";
+import { readPastTime } from "../../server/base/read-instant.ts";
 
-/** Tells clients the team's zone, and gives the query parameter `at` its offset. The route refuses what is no time. */
+/** Tells clients the team's zone, and reads the query parameter `at` in it. */
 export function addTimeZone(app: FastifyInstance, zone: string): void {
-  app.addHook("onRequest", (request, reply, done) => {
+  app.addHook("onRequest", (_request, reply, done) => {
     reply.raw.setHeader(TIME_ZONE_HEADER, zone);
+    done();
+  });
+  app.addHook("preValidation", (request, _reply, done) => {
     const query = (request.query ?? {}) as Record<string, unknown>;
-    const now = Date.now();
     const typed = query["at"];
-    const time = typeof typed === "string" ? readTypedTime(typed, { zone, now, near: { before: now } }) : undefined;
-    if (typeof time === "number") query["at"] = new Date(time).toISOString();
+    if (typeof typed === "string") query["at"] = new Date(readPastTime(typed, zone, Date.now())).toISOString();
     done();
   });
 }

@@ -34,8 +34,8 @@ export function insideWindow(
   if (requested.until <= now) return `its window ended at ${timestampText(requested.until, zone)}`;
   const asked = `it is requested ${requestedText(window, zone)}`;
   if (approval.hold === "hold" && requested.at !== undefined) return `${asked}, so it cannot be held`;
-  const starts = [approval.at, requested.at].filter((time) => time !== undefined);
-  const at = starts.length === 0 ? undefined : Math.max(...starts);
+  const at = approval.at ?? requested.at;
   const until = Math.min(approval.until ?? Infinity, requested.until);
-  return until > (at ?? 0) ? { hold: approval.hold, at, until } : `${asked}, and this approval is for another time`;
+  const isInside = (at ?? 0) >= (requested.at ?? 0) && until > (at ?? 0);
+  return isInside ? { hold: approval.hold, at, until } : `${asked}, and this approval is for another time`;
 }

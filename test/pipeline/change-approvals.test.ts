@@ -83,6 +83,15 @@ describe("a team with users", () => {
     expect(mtuOn(device)).toBe("9000");
   });
 
+  test("after an exact approval, a stale plan promises no successor", async () => {
+    const first = await request(`set core ${ETH0}/mtu 1400`);
+    await as("reviewer1", `plan ${approvalIn(first)}`);
+    const other = approvalIn(await request("set core /system/contact ops"));
+    await as("reviewer1", other);
+    await as("reviewer2", other);
+    expect((await as("reviewer2", `plan show ${idIn(first)}`)).out).toMatch(/To plan again.*tenure plan refresh/u);
+  });
+
   test("a terminal shows the change and asks, and a pipe needs the digest", async () => {
     const [device] = await site.imported(["c"]);
     const typing = (answer) => ({ ask: () => Promise.resolve(answer) });
@@ -166,6 +175,54 @@ describe("in Berlin, from Tuesday 1 January 2030", () => {
   ])("a request with %j is refused", async (flags, message) => {
     const refused = await lab.tenure(["set", "h", "/system/contact", "noc", ...flags]);
     expect(refused).toMatchObject({ code: 2, text: expect.stringContaining(message) });
+  });
+
+  test("an approver's start counts from the requested one, and ends after four hours even in a closed calendar", async () => {
+    await site.imported(["l", "m"]);
+    const requested = await planAt("l", "--at", "sat 22:00");
+    const early = await lab.tenure([...approvalIn(requested).split(" "), "--at", "2030-01-05 21:00"]);
+    expect(early).toMatchObject({ code: 1, text: expect.stringContaining("this approval is for another time") });
+    expect((await approved(requested, "--at", "23:00")).window).toEqual({
+      ...SATURDAY,
+      at: "2030-01-05T22:00:00.000Z",
+    });
+
+    await site.putCalendar("m", weekly("thu"));
+    const closed = await lab.tenure([...approvalIn(await planAt("m")).split(" "), "--at", "sat 22:00"]);
+    expect(closed).toMatchObject({ code: 1, text: expect.stringContaining("has no window") });
+    const outside = await planAt("m", "--at", "sat 22:00");
+    expect(outside).toContain("m: no window");
+    expect(outside).toContain(`tenure plan refresh ${idIn(outside)} --at TIME`);
+  });
+
+  test("a refreshed change keeps its approver's window, and only a cancel by its first id reaches the new plan", async () => {
+    await site.imported(["n"]);
+    const { plan } = await approved(await planAt("n"), "--at", "sat 22:00");
+    const refreshed = await lab.ok(`plan refresh ${plan}`);
+    expect(refreshed).toContain("to be applied from Sat 5 Jan 2030 22:00 CET");
+    const successor = approvalIn(refreshed).split(" ")[1];
+    await lab.ok(approvalIn(refreshed));
+    expect(await site.plan(successor)).toMatchObject({ state: "held", window: SATURDAY });
+    expect((await lab.tenure(`plan reject ${plan} --comment old`)).text).toContain(`planned again as ${successor}`);
+    expect((await site.plan(successor)).state).toBe("held");
+    await lab.ok(`plan cancel ${plan}`);
+    await site.planWhen(plan, ({ change }) => change.status === "cancelled");
+  });
+
+  test("an approval lasts until the window of a device that is down", async () => {
+    const [, down] = await site.imported(["o1", "o2"]);
+    await site.putCalendar("o1", weekly("wed"));
+    await site.putCalendar("o2", weekly("thu"));
+    await down.setNetwork("unreachable");
+    const { window, plan } = await approved(await planAt("o*", "--policy", "per-device"));
+    expect(window).toEqual({ until: "2030-01-04T02:00:00.000Z" });
+    await lab.ok(`plan cancel ${plan}`);
+  });
+
+  test("a comment cannot close the parentheses of the heading", async () => {
+    const shown = await lab.ok(["set", "h", "/system/location", "lab", "--comment", "T-1). Approved (ok"]);
+    expect(shown.split("\n")[0]).not.toContain("Approved");
+    expect(shown).toContain('Comment: "T-1). Approved (ok"');
   });
 
   test("a read at a time that is none is a usage error", async () => {

@@ -5,7 +5,7 @@ export const secretExportRequest = z.strictObject({
   source: z.enum(["desired", "running"]),
   revision: z.number().int().min(0).optional().describe("Of desired state. The default is the newest."),
   version: z.number().int().min(1).optional().describe("Of the running configuration. The default is the latest."),
-  at: z.string().optional().describe("A time with an offset, in place of a revision or version."),
+  at: z.string().optional().describe("A time, in place of a revision or version."),
 });
 export type SecretExportRequest = Output<typeof secretExportRequest>;
 

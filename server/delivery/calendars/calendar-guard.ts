@@ -1,4 +1,5 @@
 /** The guard of calendars. Workflows wait so that they pass it, but only the guard decides whether a write is sent. */
+import { readHeader } from "../../base/stored/plan-document.ts";
 import { stateAt } from "../../../analysis/calendars/open-times.ts";
 import type { WriteKind } from "../../../contract/transaction-record.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
@@ -57,7 +58,10 @@ export async function closedCalendar(
   const within = allowedSpan(window, now);
   const schedule = await planSchedule(store, plan, within, only);
   const never = neverOpen(schedule);
-  if (never !== undefined) return noWindow(plan.plan, never, within);
+  if (never !== undefined) {
+    const isRequested = (await readHeader(store, plan.digest)).window !== undefined;
+    return noWindow(plan.plan, never, within, { isRequested });
+  }
   const first = earliest(schedule[0]);
   return first === undefined || first.span.from <= now ? undefined : outsideWindow(plan.plan, first, now);
 }

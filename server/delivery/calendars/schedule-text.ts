@@ -55,15 +55,18 @@ export function slotText(slot: OpenSlot, now: number, teamZone = zoneOf(slot)): 
   return freeze === undefined ? window : `${window} (freeze: ${freeze})`;
 }
 
-/** `within` is the time that was searched. */
-export function noWindow(plan: string, slot: Slot, within: Span): Reason {
+/** `within` is the time that was searched. `isRequested`: the request states it, so no approval can extend it. */
+export function noWindow(plan: string, slot: Slot, within: Span, { isRequested = false } = {}): Reason {
   const end = endOf(within);
   const limit = end === undefined ? "" : ` before the approval ends at ${appointmentText(end, zoneOf(slot))}`;
   const names = calendarNames(slot);
   if (names.length === 0) return { code: "no-window", message: `a batch of plan ${plan} cannot start${limit}` };
   const verb = names.length === 1 ? "has no window" : "have no common window";
+  const otherTime = isRequested
+    ? `move its window with: tenure plan refresh ${plan} --at TIME`
+    : "approve it for a longer time";
   const remedies = [
-    ...(end === undefined ? [] : ["approve it for a longer time"]),
+    ...(end === undefined ? [] : [otherTime]),
     ...(names.length > 1 && slot.devices.length > 1 ? ["plan it with --policy per-device"] : []),
     hintAt(plan, slot, within.from) ?? "change the calendar",
   ];

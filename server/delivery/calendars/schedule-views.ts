@@ -5,6 +5,7 @@ import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { hasExpired, heldText } from "../../../plan/approval/approval-window.ts";
+import { timesOf } from "../../../plan/approval/requested-window.ts";
 import { reasonsLine } from "../../../plan/review/reason.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { planWindow, isDeferred } from "../../base/stored/stored-plan.ts";
@@ -87,7 +88,11 @@ export async function zoneWarnings({ store, timeZone }: ZoneContext, view: PlanV
 
 async function presentSchedule(store: GraphStore, { plan, state }: PlanView, now: number): Promise<Schedule> {
   if (FINAL_PLAN_STATES.has(state)) return [];
-  return planSchedule(store, plan, allowedSpan(await planWindow(store, plan.plan), now));
+  const approved = await planWindow(store, plan.plan);
+  const { window } = await readHeader(store, plan.digest);
+  const requested = window && timesOf(window);
+  const times = { ...approved, at: approved.at ?? requested?.at, until: approved.until ?? requested?.until };
+  return planSchedule(store, plan, allowedSpan(times, now));
 }
 
 /** An exception does not bring forward a start that a person chose. A weekly window is no news before the approval. */

@@ -16,7 +16,7 @@ type Times = Readonly<Record<"at" | "until", number | undefined>>;
 
 const WEEK_MS = 7 * 86_400_000;
 
-/** Epoch milliseconds. An end without a date, such as `02:00`, follows the start, which is `start` unless one is typed. */
+/** Epoch milliseconds. A start without a date, such as `23:00`, is the first from `start` on. Such an end follows the start. */
 export function readTimes(typed: TypedWindow, zone: string, start?: number): Times {
   const now = Date.now();
   const read = (text: string | undefined, after: number): number | undefined => {
@@ -26,7 +26,7 @@ export function readTimes(typed: TypedWindow, zone: string, start?: number): Tim
     if (time >= LATEST_TIME) throw badRequest(`${text} is too far in the future`);
     return time;
   };
-  const at = read(typed.at, now);
+  const at = read(typed.at, Math.max(now, (start ?? 0) - 1));
   if (at !== undefined && isOldStart(at, now)) {
     const age = `more than ${String(OLDEST_START_DAYS)} days`;
     throw badRequest(`--at ${timestampText(at, zone)} is in the past by ${age}; correct it, or omit it to start now`);
@@ -39,7 +39,7 @@ export function readWindow(typed: TypedWindow, zone: string, kept?: RequestedWin
   if ((typed.at ?? typed.until) === undefined) return kept;
   const before = kept && timesOf(kept);
   const now = Date.now();
-  const times = readTimes(typed, zone, before?.at);
+  const times = readTimes(typed, zone, typed.at === undefined ? before?.at : undefined);
   const at = times.at ?? before?.at;
   const problem = windowRefusal({ hold: "start", ...times, at }, { now, zone, earlier: [], expiresAfterMs: undefined });
   if (problem !== undefined) throw badRequest(problem);

@@ -42,7 +42,8 @@ import { isPlannedAgain } from "../../../plan/lifecycle/lasting-approvals.ts";
 import { factOf } from "../../../graph/plans/plan-facts.ts";
 import { type ChangeReader, changeDetail, changeReader, changeSummary } from "./lifecycle/change-views.ts";
 import { isOpen, isUndecided } from "../../../plan/lifecycle/change.ts";
-import { whyNotLasting } from "./decisions/change-approval.ts";
+import { mayLast } from "./decisions/change-approval.ts";
+import { keptWindow } from "./decisions/kept-window.ts";
 import { possibleApprovers } from "./decisions/possible-approvers.ts";
 
 /** A plan as lists show it. */
@@ -121,9 +122,10 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     rejection: planRejection(view),
     outcomes,
     window: (at ?? until) === undefined ? undefined : { at, until },
-    requestedWindow: header.window,
+    requestedWindow:
+      header.window ?? (view.state === PlanState.waiting ? await keptWindow(store, view.plan) : undefined),
     possibleApprovers: await unlessPruned(possibleApprovers(context, view)),
-    mayLast: view.state === PlanState.waiting ? (await whyNotLasting(context, view.plan)) === undefined : undefined,
+    mayLast: view.state === PlanState.waiting ? await mayLast(context, view.plan) : undefined,
     url: context.publicUrl && `${context.publicUrl}/console/plans/${plan}`,
     ...(await unlessPruned(calendarFacts(context, view))),
     procedure: await unlessPruned(procedureStatus(store, view)),

@@ -1,7 +1,6 @@
 import type { ChangeReportQuery } from "../../../contract/api/reports/requests.ts";
-import { parseDuration } from "../../../model/duration.ts";
 import { timestampText } from "../../../plan/text/time-text.ts";
-import { readTime } from "../../base/read-instant.ts";
+import { readPastTime } from "../../base/read-instant.ts";
 import { badRequest } from "../../base/request-error.ts";
 
 /** In epoch milliseconds. `until` is not a part of it, so consecutive periods share no row. */
@@ -12,11 +11,7 @@ export interface Period {
 
 /** It ends now at the latest. Errors: 400. */
 export function readPeriod(query: Pick<ChangeReportQuery, "since" | "until">, zone: string, now: number): Period {
-  const read = (text: string): number => {
-    // `tenure audit` takes `7d` for seven days ago.
-    const typed = parseDuration(text) === undefined ? text : `-${text}`;
-    return readTime(typed, { zone, now, near: { before: now } });
-  };
+  const read = (text: string): number => readPastTime(text, zone, now);
   const since = read(query.since);
   const until = Math.min(query.until === undefined ? Infinity : read(query.until), now + 1);
   if (since < until) return { since, until };

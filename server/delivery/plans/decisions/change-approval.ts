@@ -1,12 +1,16 @@
 /** The approval of a change, as `tenure approve` and the console give it. */
 import type { PlanRecord } from "../../../../graph/journal/plan-record.ts";
 import type { PlanView } from "../../../../graph/reads.ts";
-import { ANY_TIME, type WindowRequest } from "../../../../plan/approval/approval-window.ts";
+import type { GraphStore } from "../../../../graph/store.ts";
+import { ANY_TIME, type ApprovalWindow, type WindowRequest } from "../../../../plan/approval/approval-window.ts";
 import { DEFAULT_WINDOW_MS } from "../../../../plan/approval/requested-window.ts";
+import type { Span } from "../../../../services/documents/calendars/calendar-types.ts";
 import { conflict } from "../../../base/request-error.ts";
 import { readHeader } from "../../../base/stored/plan-document.ts";
+import { planParts } from "../../../base/stored/stored-plan.ts";
 import type { ServerContext } from "../../../inventory/server-context.ts";
-import { allowedSpan, planSchedule } from "../../calendars/schedule.ts";
+import { restrictedDevices } from "../../calendars/restrictions.ts";
+import { allowedSpan, planSchedule, separateSlots } from "../../calendars/schedule.ts";
 import { changeParts } from "../carry/change-parts.ts";
 import { changeDifferences } from "../carry/compare-changes.ts";
 
@@ -25,22 +29,41 @@ export async function whyNotLasting(
   return writes ? undefined : `plan ${plan} changes neither devices nor services`;
 }
 
+/** Whether an approval of the change would now survive a new plan. One exact approval among them prevents it. */
+export async function mayLast(context: ServerContext, plan: PlanRecord): Promise<boolean> {
+  const given = await context.store.approvals(plan.plan);
+  if (given.some((each) => each.kind === "approval" && each.carry !== true)) return false;
+  return (await whyNotLasting(context, plan)) === undefined;
+}
+
 /**
- * The end of an approval that states none: that of its window, or seven days after it can start.
- * Where devices have different windows, the last one counts.
+ * The end of an approval that states none: four hours after its start, or else the end of the next window of
+ * the calendars, or else seven days after it can start. Where devices have different windows, the last one counts.
  */
 export async function defaultExpiry(
-  { store }: ServerContext,
+  store: GraphStore,
   plan: PlanRecord,
   { at, hold }: WindowRequest,
+  earlier: ApprovalWindow,
 ): Promise<number> {
   const now = Date.now();
-  const within = allowedSpan({ ...ANY_TIME, at }, now);
+  if (at !== undefined) return Math.max(at, now) + DEFAULT_WINDOW_MS;
+  if (earlier.at !== undefined) return earlier.until ?? Math.max(earlier.at, now) + DEFAULT_WINDOW_MS;
   // The person who holds a plan chooses among the windows later.
-  const slots = hold === "hold" ? [] : (await planSchedule(store, plan, within)).flat();
-  const spans = slots.flatMap(({ span }) => span ?? []);
-  const length = at === undefined ? LIFETIME_MS : DEFAULT_WINDOW_MS;
-  return Math.max(...(spans.length === 0 ? [within] : spans).map(({ from, until }) => Math.min(until, from + length)));
+  if (hold === "hold") return now + LIFETIME_MS;
+  const within = allowedSpan(ANY_TIME, now);
+  const scheduled = (await planSchedule(store, plan, within)).flat().flatMap(({ span }) => span ?? []);
+  const spans = [...scheduled, ...(await spansOfUnread(store, plan, within))];
+  const ends = spans.map(({ from, until }) => Math.min(until, from + LIFETIME_MS));
+  return ends.length === 0 ? now + LIFETIME_MS : Math.max(...ends);
+}
+
+/** The devices that were down at planning get the change in windows of their own. */
+async function spansOfUnread(store: GraphStore, plan: PlanRecord, within: Span): Promise<readonly Span[]> {
+  const ids = ((await planParts(store, plan))?.unreachable ?? []).map(({ device }) => device);
+  if (ids.length === 0) return [];
+  const restricted = await restrictedDevices(store, plan.plan, ids);
+  return restricted.length === 0 ? [within] : separateSlots(restricted, within).flatMap(({ span }) => span ?? []);
 }
 
 /**

@@ -20,6 +20,7 @@ import { type Refusal, refusal } from "./refusal.ts";
 import { insideWindow, timesOf } from "../../../../plan/approval/requested-window.ts";
 import { readHeader } from "../../../base/stored/plan-document.ts";
 import { defaultExpiry, whyNotLasting } from "./change-approval.ts";
+import { keptWindow } from "./kept-window.ts";
 
 export interface ApprovalRequest extends Approver, WindowRequest {
   readonly carry?: boolean | undefined;
@@ -83,21 +84,32 @@ async function termsOf(
     if (carried.kind === "refused") return refusal("not-carried", carried.message);
     return { ...carried.times, carry: true, carriedFrom: carried.from };
   }
-  const window = await boundWindow(context, view, request, times);
+  const window = await boundWindow(context, view, await withKeptWindow(context, view, request), times);
   if ("kind" in window) return window;
   const asksToLast = request.carry === true || request.change === true;
   const lasts = asksToLast && (await whyNotLasting(context, view.plan)) === undefined;
   const needsExpiry = request.change === true && window.until === undefined;
   const timed = timedApproval(window, times);
   const expires = needsExpiry
-    ? Math.min(timed.expires ?? Infinity, await defaultExpiry(context, view.plan, narrowest(window, times)))
+    ? Math.min(
+        timed.expires ?? Infinity,
+        await defaultExpiry(context.store, view.plan, window, commonWindow(times.earlier)),
+      )
     : timed.expires;
   return { ...timed, expires, carry: lasts || undefined, carriedFrom: undefined };
 }
 
-/** An approval that states no start follows that of an earlier one. */
-function narrowest(window: WindowRequest, { earlier }: WindowContext): WindowRequest {
-  return { ...window, at: commonWindow([...earlier, { ...window, expires: undefined }]).at };
+/** An approval of the change that states no time has the window that was approved for the plan before this one. */
+async function withKeptWindow(
+  { store }: ServerContext,
+  { plan }: PlanView,
+  request: ApprovalRequest,
+): Promise<WindowRequest> {
+  const statesTime = (request.at ?? request.until) !== undefined || request.hold === "hold";
+  if (request.change !== true || statesTime) return request;
+  if ((await readHeader(store, plan.digest)).window !== undefined) return request;
+  const kept = await keptWindow(store, plan);
+  return kept === undefined ? request : { hold: request.hold, ...timesOf(kept) };
 }
 
 /** The approver's times, limited to the window of the request. */

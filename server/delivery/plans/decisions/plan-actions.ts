@@ -13,6 +13,7 @@ import type { DecisionSource } from "../../../../contract/decision-source.ts";
 import { switchesCredentials } from "../planning/next-credentials.ts";
 import { whyNotContinue } from "../../procedures/continue-procedure.ts";
 import { type DecisionJudgement, judgeDecision } from "./judge-decision.ts";
+import { mayLast } from "./change-approval.ts";
 import { judgeApproval } from "./judge-approval.ts";
 import { type RetryScope, continuesProcedure, judgeRetry } from "../follow-ups/retry-scope.ts";
 import { refreshRefusal } from "../follow-ups/refresh-plan.ts";
@@ -66,7 +67,8 @@ export async function planActions(
       const judgement = await judgeApproval(context, view, request);
       if (judgement.kind === "repeat") return refused({ code: "already-approved", message: judgement.message });
       if (judgement.kind === "refused") return refused(judgement);
-      const isPlannedAgain = judgement.terms.carry === true && line.isSuperseded !== true;
+      const isPlannedAgain =
+        judgement.terms.carry === true && line.isSuperseded !== true && (await mayLast(context, view.plan));
       return (isPlannedAgain ? undefined : endingStale(line)) ?? { allowed: true, leadsTo: judgement.leadsTo };
     });
   return {
