@@ -63,11 +63,15 @@ const STANDING_KINDS: ReadonlySet<Finding["kind"]> = new Set([
   "validation-standing",
 ]);
 
+const SECRET_REASONS: ReadonlySet<string> = new Set(["secret-key", "secret-text"]);
+
 /** It is true of the device with or without a change, and asks nothing of the change's reviewer. */
 export function isStandingFact(finding: Finding, isWritten: (path: string) => boolean): boolean {
-  if (finding.kind === "unverifiable" || finding.kind === "server-default") return !isWritten(finding.path);
+  if (finding.kind === "server-default") return !isWritten(finding.path);
+  // The other reasons, like a reserved node, concern a desired value that is not sent.
+  if (finding.kind === "unverifiable") return SECRET_REASONS.has(finding.reason) && !isWritten(finding.path);
   if (finding.kind === "unmanaged") return finding.effect === undefined;
-  if (finding.kind === "left-alone") return finding.reason === "device-made" || finding.reason === "reserved";
+  if (finding.kind === "left-alone") return finding.reason === "device-made";
   return STANDING_KINDS.has(finding.kind);
 }
 

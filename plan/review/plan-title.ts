@@ -64,7 +64,7 @@ export function editTitle(operations: readonly OperationDocument[]): string | un
 function nodeTitle(operation: OperationDocument): string {
   const { op, path } = operation;
   const value = op === "create" || op === "replace" ? titleValue(path, operation.after) : undefined;
-  const words = [pathWords(path), ...(value === undefined ? [] : [clipped(value, LONGEST_DETAIL)])];
+  const words = [pathWords(withoutSecretKeys(path)), ...(value === undefined ? [] : [clipped(value, LONGEST_DETAIL)])];
   return `${op === "create" || op === "replace" ? "set" : op} ${words.join(" ")}`;
 }
 
@@ -75,6 +75,18 @@ function titleValue(path: string, value: PlainJson | undefined): string | undefi
   return typeof value === "string" && hasSecretValue(value) ? undefined : valueText(value);
 }
 
+/** An SNMP community is the key of its entry. */
+function withoutSecretKeys(path: string): string {
+  const names: string[] = [];
+  const segments = pathSegments(path).map((segment) => {
+    const { name, keys } = stepOf(segment);
+    names.push(localName(name));
+    const isSecret = isSecretName(names) || keys.some(([key]) => isSecretName([...names, localName(key)]));
+    return isSecret ? name : segment;
+  });
+  return `/${segments.join("/")}`;
+}
+
 /** The changed lines of a CLI device, without the contents of their blocks. */
 function outerLines({ lines }: OperationDocument): readonly string[] {
   if (lines === undefined) return [];
@@ -82,7 +94,8 @@ function outerLines({ lines }: OperationDocument): readonly string[] {
 }
 
 function objectName(operation: OperationDocument): string {
-  const name = operation.lines?.context[0] ?? outerLines(operation)[0] ?? objectSteps(operation.path)[0];
+  const name =
+    operation.lines?.context[0] ?? outerLines(operation)[0] ?? objectSteps(withoutSecretKeys(operation.path))[0];
   return clipped(name ?? "/", LONGEST_DETAIL);
 }
 
@@ -99,6 +112,14 @@ function changedParameters([instance, other]: readonly PlannedInstance[]): strin
   const lines =
     before === undefined ? parameterLines({}, after.parameters) : instanceLines({ ...instance, fields: [] }).slice(1);
   const detail = lines.map(({ kind, text }) => (kind === "delete" ? `without ${text}` : text)).join(", ");
+  if (holdsSecret([before?.parameters, after.parameters], [])) return "";
   const isComplete = lines.length > 0 && lines.every(({ kind, depth }) => kind !== "context" && depth === 1);
   return isComplete && detail.length <= LONGEST_DETAIL ? ` (${detail})` : "";
+}
+
+function holdsSecret(value: unknown, names: readonly string[]): boolean {
+  if (typeof value === "string") return isSecretName(names) || hasSecretValue(value);
+  if (typeof value !== "object" || value === null) return false;
+  if (Array.isArray(value)) return value.some((each) => holdsSecret(each, names));
+  return Object.entries(value).some(([name, each]) => holdsSecret(each, [...names, name]));
 }

@@ -102,10 +102,19 @@ test("a node that cannot be compared is stated if the plan writes it", () => {
 });
 
 test.each([
+  [{ kind: "unverifiable", reason: "opaque-encoding" }, "Not compared"],
+  [{ kind: "left-alone", reason: "reserved" }, "reserved by the device"],
+])("a desired node that is not sent stays in the brief form: %j", (finding, text) => {
+  const review = adoption({ operations: [change("r1-e1")], findings: [{ ...finding, path: leaf(2) }] });
+  expect(brief(review)).toContain(text);
+});
+
+test.each([
   [leaf(1, "enabled"), false, "set ports port e1 enabled false"],
   [leaf(1, "description"), "desk 4", 'set ports port e1 description "desk 4"'],
   [leaf(1, "password"), "word", "set ports port e1 password"],
   [leaf(1, "key"), { secret: "k:abababababab" }, "set ports port e1 key"],
+  ["/net:snmp/community[name='word']/access", "ro", 'set snmp community access "ro"'],
 ])("the title of an edit of %s has its value, unless that may be a secret", (path, after, title) => {
   expect(editTitle([change("s", { path, after })])).toBe(title);
 });
