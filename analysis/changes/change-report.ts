@@ -21,6 +21,7 @@ export const GAP_CODES = [
   "versions-damaged",
   "reads-missed",
   "not-read",
+  "old-read",
   "found-later",
 ] as const;
 
@@ -47,6 +48,11 @@ export interface ReportGap {
   readonly message: string;
 }
 
+export interface DeviceRead {
+  readonly device: string;
+  readonly time: string;
+}
+
 export interface ChangeReport {
   readonly since: string;
   readonly until: string;
@@ -54,5 +60,6 @@ export interface ChangeReport {
   /** Oldest first. */
   readonly rows: readonly ReportRow[];
   readonly gaps: readonly ReportGap[];
-  readonly oldestRead?: { readonly device: string; readonly time: string } | undefined;
+  readonly newestFirstRead?: DeviceRead | undefined;
+  readonly oldestRead?: DeviceRead | undefined;
 }

@@ -1,6 +1,12 @@
 /** The words that the forms of the change report share. */
 import { timestampText } from "../../plan/text/time-text.ts";
-import { type ChangeReport, REPORT_OUTCOMES, type ReportOutcome, type ReportRow } from "./change-report.ts";
+import {
+  type ChangeReport,
+  type DeviceRead,
+  REPORT_OUTCOMES,
+  type ReportOutcome,
+  type ReportRow,
+} from "./change-report.ts";
 
 export function timeIn(zone: string, time: string): string {
   return timestampText(Date.parse(time), zone);
@@ -24,10 +30,13 @@ export function summaryLine({ since, until, selector, rows }: ChangeReport, zone
   return `From ${timeIn(zone, since)} until ${timeIn(zone, until)}${scope}: ${counts.join(", ") || "no changes found"}.`;
 }
 
-export function readLines({ oldestRead }: ChangeReport, zone: string): readonly string[] {
-  if (oldestRead === undefined) return [];
-  const oldest = `${oldestRead.device}, ${timeIn(zone, oldestRead.time)}`;
-  return [`Out-of-band changes are known up to each device's last read (oldest: ${oldest}).`];
+export function readLines({ newestFirstRead: first, oldestRead: last }: ChangeReport, zone: string): readonly string[] {
+  const shown = ({ device, time }: DeviceRead): string => `${device}, ${timeIn(zone, time)}`;
+  const limits = [
+    ...(first === undefined ? [] : [`from its first read (newest: ${shown(first)})`]),
+    ...(last === undefined ? [] : [`up to its last read (oldest: ${shown(last)})`]),
+  ];
+  return limits.map((limit) => `A device's out-of-band changes are known ${limit}.`);
 }
 
 export function gapLines({ gaps }: ChangeReport): readonly string[] {

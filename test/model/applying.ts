@@ -71,7 +71,9 @@ function judge(trial: Trial, plan: Plan, detail: PlanDetail): Attempt {
   return attempt;
 }
 
-function takeOver({ network }: Trial, { plan, detail, revision, applied }: Attempt): void {
+function takeOver(trial: Trial, { plan, detail, revision, applied }: Attempt): void {
+  const { network } = trial;
+  trial.noteApplied(detail, applied);
   plan.state = detail.state;
   network.carryOut(plan, revision, applied);
   // Also the devices that needed no operation.

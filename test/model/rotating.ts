@@ -51,6 +51,7 @@ async function carryOut(trial: Trial, route: string, body: object): Promise<Plan
   await product.as("any-approver").post(`/plans/${plan}/approve`, { digest });
   const detail = await product.ended(plan);
   trial.note(`  ${route} is ${detail.state} ${detail.reason ?? ""}`);
+  if (detail.state === "applied") trial.noteApplied(detail, [CLI]);
   return detail;
 }
 

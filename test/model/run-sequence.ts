@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { checkStore } from "./compare.ts";
 import type { Product } from "./product.ts";
+import { compareReport } from "./reporting.ts";
 import { Sequence } from "./sequence.ts";
 import type { Step } from "./steps.ts";
 
@@ -21,6 +22,7 @@ export async function runSequence(
   try {
     await fc.asyncModelRun(() => ({ model: sequence, real: undefined }), commands);
     await checkStore(sequence);
+    await compareReport(sequence);
     return sequence;
   } catch (error) {
     throw new Error(`${sequence.transcript.join("\n")}\n\n${(error as Error).message}`, { cause: error });

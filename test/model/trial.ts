@@ -1,4 +1,5 @@
 /** What the parts of a sequence share: the product, the reference model and the transcript. */
+import type { PlanDetail } from "../../contract/api/plans/views.ts";
 import { Network } from "./network.ts";
 import type { Plan } from "./plan.ts";
 import type { Product } from "./product.ts";
@@ -14,6 +15,8 @@ export class Trial {
   desiredXml: Table<string> = {};
   /** Whether `tenure check` has run since the last comparison. */
   isChecked = true;
+  /** Such as `p-7k2m4xqa on core`, with the id of the change. */
+  readonly appliedWrites: string[] = [];
 
   constructor(product: Product) {
     this.product = product;
@@ -21,6 +24,10 @@ export class Trial {
 
   note(line: string): void {
     this.transcript.push(line);
+  }
+
+  noteApplied({ change }: PlanDetail, devices: readonly string[]): void {
+    this.appliedWrites.push(...devices.map((device) => `${change?.id} on ${device}`));
   }
 
   nameOf(plan: Plan): string {

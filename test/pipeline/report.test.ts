@@ -38,7 +38,7 @@ test("a change, out-of-band edits, a restore and an enforcing plan are reported,
   expect(brief(rows)).toEqual(["a1+a2 applied", ...undone, ...undone, "a1 out-of-band"]);
   const people = { author: "operator1", approvers: ["alice"] };
   expect(rows[0]).toMatchObject({ change: plan.plan, title: "Jumbo", ticket: "CHG-1", ...people });
-  expect(rows[1]).toMatchObject({ version: 3, approvers: [] });
+  expect(rows[1]).toMatchObject({ title: "1 line added (version 3)", version: 3, approvers: [] });
   expect(brief(await rowsOf("a2"))).toEqual(["a2 applied"]);
   const between = await site.api.get("/change-report", { selector: "a1", since: rows[1].time, until: rows[3].time });
   expect(between.rows).toEqual(rows.slice(1, 3));

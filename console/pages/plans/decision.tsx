@@ -111,17 +111,22 @@ interface FormProps {
   readonly children: ReactNode;
 }
 
-function approveLabel({ requestedWindow }: PlanDetail, { leadsTo }: PlanAction, { at }: TypedWindow): string {
-  if (at !== undefined) return `Approve for ${at.replace("T", " ")}`;
-  const start = Date.parse(requestedWindow?.at ?? "");
+/** The start that an earlier approver or the author has set. An approval's start is never before the author's. */
+function plannedStart({ window, requestedWindow }: PlanDetail): string | undefined {
+  return window?.at ?? requestedWindow?.at;
+}
+
+function approveLabel(plan: PlanDetail, { leadsTo }: PlanAction, { at }: TypedWindow): string {
+  if (at !== undefined) return `Approve for ${at}`;
+  const start = Date.parse(plannedStart(plan) ?? "");
   if (start > Date.now()) return `Approve for ${appointmentText(start, teamZone())}`;
-  return leadsTo === "applying" ? "Approve and apply" : "Approve";
+  return leadsTo === "applying" && plan.staleBecause === undefined ? "Approve and apply" : "Approve";
 }
 
 function DecisionForm({ plan, approve, busy, onChoose, children }: FormProps): ReactNode {
   const field = useRef<HTMLTextAreaElement>(null);
   const [window, setWindow] = useState<TypedWindow>({});
-  const hasStart = (window.at ?? plan.requestedWindow?.at) !== undefined;
+  const hasStart = (window.at ?? plannedStart(plan)) !== undefined;
   const choose = (choice: Omit<Choice, "comment">) => (): void => {
     const text = field.current?.value.trim() ?? "";
     if (choice.action === "reject" && text === "") field.current?.focus();
@@ -133,6 +138,11 @@ function DecisionForm({ plan, approve, busy, onChoose, children }: FormProps): R
   };
   return (
     <>
+      {approve.allowed && plan.staleBecause !== undefined && (
+        <p className="notice busy">
+          After your approval, Tenure plans this change again. It applies the change only if it is still the same.
+        </p>
+      )}
       {approve.allowed && plan.requestedWindow === undefined && (
         <details>
           <summary>Set a window</summary>

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { teamZone } from "../../api/time-zone.ts";
 
-/** Local times in the team's zone, as the API reads them. */
+/** As for `--at` and `--until`. The server reads them. */
 export interface TypedWindow {
   readonly at?: string | undefined;
   readonly until?: string | undefined;
@@ -12,12 +12,14 @@ interface WindowProps {
   readonly onChange: (window: TypedWindow) => void;
 }
 
+/** Text fields, because a half-filled date picker has no value, and the change would then start at once. */
 export function WindowFields({ value, onChange }: WindowProps): ReactNode {
-  const field = (name: keyof TypedWindow, label: string): ReactNode => (
+  const field = (name: keyof TypedWindow, label: string, example: string): ReactNode => (
     <label>
       {label} ({teamZone()})
       <input
-        type="datetime-local"
+        placeholder={example}
+        maxLength={100}
         value={value[name] ?? ""}
         onChange={({ target }) => onChange({ ...value, [name]: target.value === "" ? undefined : target.value })}
       />
@@ -25,8 +27,8 @@ export function WindowFields({ value, onChange }: WindowProps): ReactNode {
   );
   return (
     <div className="row">
-      {field("at", "Start")}
-      {field("until", "End")}
+      {field("at", "Start", "sat 22:00")}
+      {field("until", "End", "2030-01-13 02:00")}
     </div>
   );
 }

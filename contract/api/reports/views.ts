@@ -42,6 +42,8 @@ const reportRow = z
   })
   .meta({ id: "ChangeReportRow", description: "Devices with one outcome in one run, or an out-of-band change." });
 
+const deviceRead = z.object({ device: z.string(), time: z.string() }).optional();
+
 export const changeReport = z
   .object({
     since: z.string(),
@@ -49,9 +51,11 @@ export const changeReport = z
     selector: z.string().optional(),
     rows: z.array(reportRow).describe("Oldest first."),
     gaps: z.array(z.object({ code: z.enum(GAP_CODES), message: z.string() })).describe("Why rows may be missing."),
-    oldestRead: z
-      .object({ device: z.string(), time: z.string() })
-      .optional()
-      .describe("The oldest of the devices' last reads, if it is before `until`. Later changes are not known yet."),
+    newestFirstRead: deviceRead.describe(
+      "The newest of the devices' first reads, if it is after `since`. Earlier changes are not known.",
+    ),
+    oldestRead: deviceRead.describe(
+      "The oldest of the devices' last reads, if it is before `until`. Later changes are not known yet.",
+    ),
   })
   .meta({ id: "ChangeReport" });

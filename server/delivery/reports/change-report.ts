@@ -1,5 +1,5 @@
 /** `tenure changes --since`. It joins the outcomes of plans with the versions of running configurations. */
-import type { ChangeReport } from "../../../analysis/changes/change-report.ts";
+import type { ChangeReport, DeviceRead } from "../../../analysis/changes/change-report.ts";
 import type { ChangeReportQuery } from "../../../contract/api/reports/requests.ts";
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import type { GraphStore } from "../../../graph/store.ts";
@@ -11,7 +11,7 @@ import { findDevices, selected } from "../../inventory/devices/find-device.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
 import { cutOff, deviceGaps, storeGaps } from "./gaps.ts";
 import { type DeviceChanges, outOfBandChanges } from "./out-of-band.ts";
-import { type Period, readPeriod } from "./period.ts";
+import { readPeriod } from "./period.ts";
 import { writeRows } from "./write-rows.ts";
 
 export async function changeReport(context: ServerContext, query: ChangeReportQuery): Promise<ChangeReport> {
@@ -31,7 +31,10 @@ export async function changeReport(context: ServerContext, query: ChangeReportQu
     selector,
     rows: rows.slice(-limit),
     gaps: [...(rows.length > limit ? [cutOff(limit)] : []), ...storeGaps(context, period), ...deviceGaps(byDevice)],
-    oldestRead: oldestRead(byDevice, period),
+    newestFirstRead: readsOf(byDevice, "firstReadAt")
+      .reverse()
+      .find(({ time }) => Date.parse(time) > period.since),
+    oldestRead: readsOf(byDevice, "readAt").find(({ time }) => Date.parse(time) < period.until),
   };
 }
 
@@ -45,8 +48,8 @@ async function reportedDevices(store: GraphStore, selector: string | undefined):
   return named.length > 0 ? named : findDevices(store, [selector]);
 }
 
-function oldestRead(devices: readonly DeviceChanges[], { until }: Period): ChangeReport["oldestRead"] {
-  const reads = devices.flatMap(({ name, readAt }) => (readAt === undefined ? [] : { device: name, time: readAt }));
-  const [oldest] = reads.sort((a, b) => compareText(a.time, b.time));
-  return oldest !== undefined && Date.parse(oldest.time) < until ? oldest : undefined;
+/** Oldest first. */
+function readsOf(devices: readonly DeviceChanges[], which: "firstReadAt" | "readAt"): DeviceRead[] {
+  const reads = devices.flatMap(({ name, [which]: time }) => (time === undefined ? [] : { device: name, time }));
+  return reads.sort((a, b) => compareText(a.time, b.time));
 }

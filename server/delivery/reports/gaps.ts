@@ -12,6 +12,10 @@ const DEVICE_GAPS: ReadonlyMap<DeviceGap, (names: string) => string> = new Map([
   ["versions-damaged", (names) => `the stored versions of ${names} are damaged. Run: tenure admin check`],
   ["reads-missed", (names) => `some reads of ${names} were not recorded, so out-of-band changes may be missing.`],
   ["not-read", (names) => `out-of-band changes on ${names} are unknown: no read since the period began.`],
+  [
+    "old-read",
+    (names) => `out-of-band changes on ${names} may be missing: no read in the last day of the period, or since.`,
+  ],
   ["found-later", (names) => `a later read found an out-of-band change on ${names} that may belong to this period.`],
 ]);
 

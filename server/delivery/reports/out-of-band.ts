@@ -1,25 +1,35 @@
 /** The out-of-band changes of a period: the versions of running configurations that no plan has made. */
 import type { ReportRow } from "../../../analysis/changes/change-report.ts";
-import { changeText } from "../../../contract/version-labels.ts";
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import type { StoredVersion, VersionIndex } from "../../../graph/running/segment.ts";
-import { versionView } from "../../../graph/running/version-view.ts";
 import { isLostDocument } from "../../../graph/store-error.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { timestampText } from "../../../plan/text/time-text.ts";
+import { counted } from "../../../plan/text/value-text.ts";
 import { lastReadOf } from "../../inventory/running/versions.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
 import { type Period, isWithin } from "./period.ts";
 
-export type DeviceGap = "versions-expired" | "versions-damaged" | "reads-missed" | "not-read" | "found-later";
+export type DeviceGap =
+  | "versions-expired"
+  | "versions-damaged"
+  | "reads-missed"
+  | "not-read"
+  | "old-read"
+  | "found-later";
 
 export interface DeviceChanges {
   readonly name: string;
   readonly rows: readonly ReportRow[];
   readonly gaps: readonly DeviceGap[];
+  /** Undefined if the device was never read, or its first version has expired. */
+  readonly firstReadAt?: string | undefined;
   /** Undefined if the device was never read, or has been removed. */
   readonly readAt?: string | undefined;
 }
+
+/** The last read is always a little before now. Only a longer time makes a report incomplete. */
+const OLD_READ_MS = 24 * 3_600_000;
 
 /** One damaged history must not stop the report of a whole network. */
 export function outOfBandChanges(context: ServerContext, device: DeviceRecord, period: Period): Promise<DeviceChanges> {
@@ -48,10 +58,14 @@ async function readChanges(context: ServerContext, device: DeviceRecord, period:
   const gaps: DeviceGap[] = [];
   if (index.first > 1 && (index.times[0] ?? Infinity) >= period.since) gaps.push("versions-expired");
   if (unrecorded.some((interval) => overlaps(period, interval))) gaps.push("reads-missed");
-  if (readAt !== undefined && Date.parse(readAt) < period.since) gaps.push("not-read");
+  const lastRead = readAt === undefined ? Infinity : Date.parse(readAt);
+  if (lastRead < period.since) gaps.push("not-read");
+  else if (lastRead < period.until - OLD_READ_MS) gaps.push("old-read");
   const later = changes.filter(({ time }) => Date.parse(time) >= period.until);
   if (later.some((version) => overlaps(period, version))) gaps.push("found-later");
-  return { name, rows: found.map((version) => rowOf(name, version, timeZone)), gaps, readAt };
+  const [oldest] = index.times;
+  const firstReadAt = index.first === 1 && oldest !== undefined ? new Date(oldest).toISOString() : undefined;
+  return { name, rows: found.map((version) => rowOf(name, version, timeZone)), gaps, firstReadAt, readAt };
 }
 
 function isOutOfBand(
@@ -97,9 +111,17 @@ function rowOf(name: string, stored: StoredVersion, zone: string): ReportRow {
     devices: [name],
     outcome: "out-of-band",
     detail: remarks.filter(Boolean).join("; "),
-    title: `version ${String(version)}, ${changeText(versionView(stored))}`,
+    title: `${sizeText(stored)} (version ${String(version)})`,
     author: author.kind === "device" ? author.user : undefined,
     approvers: [],
     version,
   };
+}
+
+function sizeText({ added = 0, removed = 0 }: StoredVersion): string {
+  const parts = [
+    ...(added > 0 ? [`${counted(added, "line")} added`] : []),
+    ...(removed > 0 ? [`${counted(removed, "line")} removed`] : []),
+  ];
+  return parts.join(", ") || "configuration changed";
 }

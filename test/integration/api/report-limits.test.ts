@@ -110,17 +110,21 @@ test("a prune, a loss and a limit are named in every form, but only if they conc
 });
 
 test("a device whose out-of-band changes are not all known is named", async () => {
-  const { store, version, report, gaps } = await open();
+  const { api, store, version, report, gaps } = await open();
   expect(await gaps("since=-1h")).toEqual(["not-read"]);
   await version(50);
   await version(40, { since: ago(45), missed: 1 });
   const { time } = await version(30, { since: ago(35) });
   expect(await gaps("since=-20h")).toEqual(["not-read"]);
-  expect(await report("since=-38h")).toMatchObject({ gaps: [], oldestRead: { device: "r1", time } });
+  expect(await gaps("since=-38h")).toEqual(["old-read"]);
+  const recent = await report("since=-38h&until=-10h");
+  expect([recent.gaps, recent.newestFirstRead, recent.oldestRead]).toEqual([[], undefined, { device: "r1", time }]);
+  const { out } = await api.cli("changes", "--since", "-70h", "--until", "-60h");
+  expect(out).toMatch(/no changes found[^]*known from its first read \(newest: r1, /u);
   expect(await gaps("since=-38h&until=-32h")).toEqual(["found-later"]);
-  expect(await gaps("since=-42h")).toEqual(["reads-missed"]);
+  expect(await gaps("since=-42h&until=-10h")).toEqual(["reads-missed"]);
   await store.expireVersions(R1.id, Date.now() - 25 * HOUR);
-  expect(await gaps("since=-38h")).toEqual(["versions-expired"]);
+  expect(await gaps("since=-38h&until=-10h")).toEqual(["versions-expired"]);
   vi.spyOn(store.running.versions, "versions").mockRejectedValue(new StoreError("document-damaged", "corrupt"));
   expect(await gaps("since=-38h")).toEqual(["versions-damaged"]);
 });

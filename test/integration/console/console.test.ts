@@ -11,11 +11,16 @@ import { axeViolations, launchChromium, missingChromium, openPage } from "../../
 import { pageProblems } from "../../support/console/page-check.ts";
 import { describePeer } from "../../support/peer-suite.ts";
 import { interfaceXml, mtuOn, mtuService, startSite, writesTo } from "../../support/pipeline-site.ts";
-import { CONFIRM, UNDRAIN, drain, historyOf, mtu, procedureLab, refuseMtu } from "../../support/procedure-lab.ts";
+import { CONFIRM, ETH0, UNDRAIN, drain, historyOf, mtu, procedureLab, refuseMtu } from "../../support/procedure-lab.ts";
 import { runningTests } from "./running-history.ts";
 
 let site, browser, page, approver;
 const problems = [];
+
+/** It has no summer time, so the tests hold on any date. */
+const ZONE = "Asia/Kolkata";
+const STARTED = Date.now();
+const inDays = (days) => new Date(STARTED + days * 86_400_000).toISOString().slice(0, 10);
 
 const button = (name, on = page) => on.getByRole("button", { name, exact: true });
 const link = (name) => page.getByRole("link", { name, exact: true });
@@ -44,7 +49,8 @@ async function apply({ plan, digest }) {
 
 describePeer("console", missingChromium, () => {
   beforeAll(async () => {
-    site = await startSite({ actor: "operator1", config: { approval: { author: "may-not-approve" } } });
+    const config = { approval: { author: "may-not-approve" }, timeZone: ZONE };
+    site = await startSite({ actor: "operator1", config });
     approver = rawApi({ dataFolder: site.folder, actor: "approver1" });
     browser = await launchChromium();
     page = await signIn(approver);
@@ -72,7 +78,7 @@ describePeer("console", missingChromium, () => {
     await page.getByLabel("Comment").fill("checked in the lab");
     await page.keyboard.press("Tab");
     const [sent] = await Promise.all([page.waitForRequest("**/approve"), page.keyboard.press("Enter")]);
-    expect(sent.postDataJSON()).toEqual({ digest, comment: "checked in the lab" });
+    expect(sent.postDataJSON()).toEqual({ digest, change: true, comment: "checked in the lab" });
     await expectState("applied");
     await expectText(card("Activity"), /approver1 approved[^]*checked in the lab/u);
     expect(devices.map((device) => mtuOn(device))).toEqual(["9000", "9000", "9000"]);
@@ -99,7 +105,7 @@ describePeer("console", missingChromium, () => {
     expect(writesTo(device)).toEqual([]);
   });
 
-  test("a stale plan cannot be approved, and can be planned again", async () => {
+  test("the approval of a stale plan does not apply a change that is no longer the same", async () => {
     const [device] = await site.imported(["access2"]);
     const { plan } = await mtuPlan("overtaken", ["access2"]);
     await page.goto(`plans/${plan}`);
@@ -107,10 +113,70 @@ describePeer("console", missingChromium, () => {
     device.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
     await site.drift(["access2"]);
     await expectState("stale");
-    expect(await button("Approve and apply").count()).toBe(0);
+    await expectText(card("Review"), "only if it is still the same");
+    await button("Plan again").waitFor();
     await expectAccessible("stale");
-    await button("Plan again").click();
+    await button("Approve").click();
+    await page.locator(".notice", { hasText: "This change continues" }).getByRole("link").click();
     await expectText(card("Changes"), "mtu 1400 -> 9000");
+    await button("Approve and apply").waitFor();
+    expect(writesTo(device)).toEqual([]);
+  });
+
+  test("one approval applies a change that an unrelated one has made stale", async () => {
+    const [device] = await site.imported(["access4"]);
+    const { plan } = await commandLine(site).plan(`set access4 ${ETH0}/mtu 9000`);
+    await apply(await commandLine(site).plan(`set access4 ${ETH0}/description uplink`));
+    await page.goto(`plans/${plan}`);
+    await button("Approve").click();
+    await page.locator(".notice", { hasText: "This change continues" }).getByRole("link").click();
+    await expectState("applied");
+    expect(mtuOn(device)).toBe("9000");
+  });
+
+  test("a requested window is shown in the team's zone, moved by its author, and approved with the change", async () => {
+    const [device] = await site.imported(["timed1"]);
+    const { plan } = await commandLine(site).plan(`set timed1 ${ETH0}/mtu 9000 --at ${inDays(3)}T22:00`);
+    await page.goto(`plans/${plan}`);
+    await expectText(card("Review"), /Window: from .* 22:00 UTC\+5:30 until .* 02:00 UTC\+5:30/u);
+    await button(/^Approve for .* 22:00 UTC\+5:30$/u).waitFor();
+    expect(await page.getByRole("button", { name: "Approve" }).count()).toBe(1);
+
+    const author = await signIn(site.api);
+    await author.goto(`plans/${plan}`);
+    await author.getByText("Move the window").click();
+    await author.getByLabel(`Start (${ZONE})`).fill(`${inDays(4)} 23:00`);
+    expect.soft(await pageProblems(author, "move-window")).toEqual([]);
+    await button("Request this window", author).click();
+    await expectText(card("Review", author), /Window: from .* 23:00 .* until .* 03:00/u);
+    await author.close();
+
+    await page.locator(".notice", { hasText: "This change continues" }).getByRole("link").click();
+    await button(/^Approve for .* 23:00 UTC\+5:30$/u).click();
+    await expectState("held");
+    const moved = await site.plan(page.url().split("/").at(-1));
+    expect(moved).toMatchObject({ window: { at: `${inDays(4)}T17:30:00.000Z` }, change: { status: "scheduled" } });
+    expect(writesTo(device)).toEqual([]);
+  });
+
+  test("an approver sets a window, and a time that is not complete applies nothing", async () => {
+    const [device] = await site.imported(["timed2"]);
+    const { plan } = await mtuPlan("tonight", ["timed2"]);
+    await page.goto(`plans/${plan}`);
+    await page.getByText("Set a window").click();
+    await page.getByLabel(`Start (${ZONE})`).fill("sat");
+    await button("Approve for sat").click();
+    await expectText(page.getByRole("alert"), "sat is not a time");
+    expect.soft(await pageProblems(page, "set-window")).toEqual([]);
+    await page.getByLabel(`Start (${ZONE})`).fill(`${inDays(3)} 22:00`);
+    await page.getByLabel(`End (${ZONE})`).fill("23:30");
+    await button(`Approve for ${inDays(3)} 22:00`).click();
+    await expectState("held");
+    await expectText(
+      card("Activity"),
+      new RegExp(`Not before\\s+${inDays(3)} 22:00[^]*Not after\\s+${inDays(3)} 23:30`, "u"),
+    );
+    expect(writesTo(device)).toEqual([]);
   });
 
   test("progress is live for each device, and a failed device is retried", async () => {

@@ -186,6 +186,14 @@ test("a scoped role works on its own site, on no other, and on no route without 
   }
 });
 
+test("the reports of changes leave out no site for a scoped role", async () => {
+  const { api } = await openScopedLab();
+  const { changes } = (await api.as("ams-operator", "GET /v1/changes")).body;
+  expect(changes.map(({ id }) => id)).toEqual(expect.arrayContaining(["p-amsaaaaa", "p-fraaaaaa"]));
+  const { gaps } = (await api.as("ams-operator", "GET /v1/change-report?since=-1h")).body;
+  expect(gaps).toMatchObject([{ code: "not-read", message: expect.stringMatching(/ams1.*fra1/u) }]);
+});
+
 test("every guarded route refuses a revoked token, and a session cookie sent from another site", async () => {
   const { api, routes } = await openRoutes();
   const { cookie } = await api.send("POST /v1/session", { body: { token: api.tokens.admin } });
