@@ -58,6 +58,7 @@ test("a proposal waits for a person, and is marked wherever it appears", async (
   expect(await site.apply(refreshed)).toMatchObject({ state: "applied", agent: "helper" });
   expect(mtuOn(device)).toBe("9000");
   expect(await cli("history")).toContain("(agent helper), approved by");
+  expect(await cli("changes", "--since", "-1h")).toContain("anna (agent helper)");
   expect((await call("explain", { device: "a1", path: mtuPath() })).data).toMatchObject({
     rows: [{ owners: ["jumbo"], agent: "helper" }],
     history: [{ agent: "helper", item: { value: { text: "9000" } } }],
