@@ -129,13 +129,6 @@ export function duration(text: string): string {
 }
 
 /** Checks only the format. The API checks that the date exists. */
-export function time(text: string): string {
-  if (/^\d{4}-\d{2}-\d{2}.+([Zz]|[+-]\d{2}(:?\d{2})?)$/.test(text.trim())) return text;
-  throw new InvalidArgumentError(
-    "Expected a time with an offset, such as 2030-01-31T12:00:00Z or 2030-01-31T14:00+02:00.",
-  );
-}
-
 /** Requires `NAME..` or `--all`, so that the selection is never empty by accident. */
 export function deviceSelection(
   args: readonly string[],

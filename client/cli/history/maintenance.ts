@@ -7,7 +7,7 @@ import { CliError } from "../../cli-error.ts";
 import { refuseRemote, remoteOrigins } from "../../remote/server-access.ts";
 import { ExitCode } from "../exit-code.ts";
 import { jsonFlag, runOnJournal, runProgram } from "../system/programs.ts";
-import { type CliRun, addCommand, argument, option, time } from "../command.ts";
+import { type CliRun, addCommand, argument, option } from "../command.ts";
 import { waitForRun } from "../wait.ts";
 import { table } from "../output/table.ts";
 import { timeText } from "../output/value-text.ts";
@@ -34,9 +34,10 @@ export function addHistoryPrune(program: Command, cli: CliRun): void {
       "tenure history prune --before 2030-01-31T00:00:00Z",
     ],
     options: [
-      option("--before <time>", "delete history before this time, e.g. '2030-01-31 12:00' or -90d")
-        .argParser(time)
-        .makeOptionMandatory(),
+      option(
+        "--before <time>",
+        "delete history before this time, e.g. '2030-01-31 12:00' or -90d",
+      ).makeOptionMandatory(),
       option("--preview", "show the effect without deleting anything"),
       option("--key <key>", "idempotency key: a repeat with the same key deletes nothing more"),
     ],

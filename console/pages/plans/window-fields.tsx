@@ -26,9 +26,9 @@ export function WindowFields({ value, onChange }: WindowProps): ReactNode {
     </label>
   );
   return (
-    <div className="row">
-      {field("at", "Start", "sat 22:00")}
-      {field("until", "End", "2030-01-13 02:00")}
+    <div className="window">
+      {field("at", "Start", "e.g. sat 22:00")}
+      {field("until", "End", "e.g. sun 02:00")}
     </div>
   );
 }

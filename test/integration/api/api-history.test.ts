@@ -39,13 +39,16 @@ describe("history prune", () => {
     expect((await api.cli("check")).code).toBe(0);
   });
 
-  test("refuses a time without an offset, and no time at all", async () => {
+  test("takes a time without an offset, and refuses what is no time", async () => {
     const api = await openTestApi();
-    const vague = await api.cli("history", "prune", "--before", "2030-01-31T12:00", "--json");
+    const local = await api.cli("history", "prune", "--before", "2030-01-31T12:00", "--preview");
+    expect(local).toMatchObject({ code: 0, err: "" });
+    const vague = await api.cli("history", "prune", "--before", "soon", "--json");
     expect(vague).toMatchObject({ code: 2, out: "" });
-    expect(JSON.parse(vague.err)).toMatchObject({ code: "usage" });
-    const vagueBody = { before: "2030-01-31T12:00", mode: "prune", key: "k" };
-    expect((await api.post("/v1/history/prune", vagueBody)).body).toMatchObject({ code: "bad-request" });
+    expect(JSON.parse(vague.err)).toMatchObject({
+      code: "bad-request",
+      message: expect.stringContaining("not a time"),
+    });
     expect((await api.cli("history", "prune")).code).toBe(2);
     expect((await api.post("/v1/history/prune", { before: LATER, mode: "prune" })).status).toBe(400);
   });

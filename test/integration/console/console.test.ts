@@ -376,7 +376,10 @@ describePeer("console", missingChromium, () => {
     const { plan } = await procedureLab(site).create({ each: ["spine1", "spine2"], checkEach: false, steps });
     refuseMtu(first);
     await page.goto(`plans/${plan}`);
-    await expectText(card("Changes"), /Step 1 \(drain\)[^]*description "drained"[^]*The way back/u);
+    await expectText(card("Changes"), /Step 1 \(drain\)[^]*description "drained"[^]*Step 4 \(revert drain\)/u);
+    expect(await card("Changes").innerText()).not.toContain("The way back");
+    await page.getByLabel("All details").check();
+    await expectText(card("Changes"), "The way back");
     await button("Approve and apply").click();
     await expectText(card("Steps"), /device 1 of 2[^]*Replace the optic[^]*1\. drain\s+done[^]*waiting[^]*spine2/u);
     await expectAccessible("procedure");
