@@ -128,7 +128,6 @@ export function duration(text: string): string {
   return text;
 }
 
-/** Checks only the format. The API checks that the date exists. */
 /** Requires `NAME..` or `--all`, so that the selection is never empty by accident. */
 export function deviceSelection(
   args: readonly string[],

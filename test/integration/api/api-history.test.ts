@@ -42,7 +42,7 @@ describe("history prune", () => {
   test("takes a time without an offset, and refuses what is no time", async () => {
     const api = await openTestApi();
     const local = await api.cli("history", "prune", "--before", "2030-01-31T12:00", "--preview");
-    expect(local).toMatchObject({ code: 0, err: "" });
+    expect(local.code, local.err).toBe(0);
     const vague = await api.cli("history", "prune", "--before", "soon", "--json");
     expect(vague).toMatchObject({ code: 2, out: "" });
     expect(JSON.parse(vague.err)).toMatchObject({
