@@ -135,6 +135,23 @@ test("old zone rules are reported in status, for a calendar, and for a plan with
   expect((await change("ams1", 1100)).cautions).toContainEqual(expect.stringContaining(old));
 });
 
+test("a hold, the reason from a workflow, the history and the audit log are in the team's zone", async () => {
+  const line = `set fra1 ${mtuPath()} 1250`;
+  const first = await json(`${line} --at 2060-01-10T22:00`);
+  await approve(first);
+  const window = "from Sat 10 Jan 2060 22:00 CET until Sun 11 Jan 2060 02:00 CET";
+  expect((await approve(await json(line))).text).toContain(`is held for the maintenance window ${window}`);
+  setClock("2060-01-11T12:00Z");
+  await site.fireDueTimers();
+  expect(await site.waitForPlan(first.plan)).toMatchObject({
+    state: "expired",
+    reason: expect.stringContaining(window),
+  });
+  expect(await text("history")).toMatch(/2060-01-09 13:00:\d\d\.\d{3} CET/u);
+  const exceptions = (since) => json(`audit --action calendar.exception --since 2060-01-09T${since}`);
+  expect([(await exceptions("12:30")).length > 0, await exceptions("13:30")]).toEqual([true, []]);
+});
+
 test.for([
   ["freeze site=ams", "needs --until and --reason"],
   ["freeze --until +1h --reason r", "name the devices"],

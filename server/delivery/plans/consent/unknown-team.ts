@@ -31,7 +31,7 @@ export function refuseUnknownTeams(
 }
 
 export function unknownStoredTeam(policy: ApprovalPolicy, naming: Naming): Error {
-  const remedy = `add the group ${naming.team} to the policy again and restart the server; its members can then approve a change of team`;
+  const remedy = `add the group ${naming.team} to the policy again, so that its members can approve a change of team, and run: tenure admin policy reload`;
   return refusal([unknownTeam(policy, naming, remedy)]);
 }
 
