@@ -139,7 +139,7 @@ test.concurrent("cases 158, 159: a plan overtaken by another says so, unless it 
   expect((await tenure("plan", "list")).out).toMatch(new RegExp(`${doomed.plan} +waiting \\(stale\\)`, "u"));
   const refused = await approve(doomed);
   expect(refused).toMatchObject({ code: 4, out: expect.stringContaining(`plan ${first.plan} changed c1`) });
-  expect(refused.out).toContain(`tenure plan refresh ${doomed.plan} --allow-unrelated`);
+  expect(refused.out).toContain(`To plan again: tenure plan refresh ${doomed.plan}\n`);
 
   expect((await site.plan(tolerant.plan)).staleBecause).toBeUndefined();
   expect((await site.apply(tolerant)).outcomes.map(({ kind, message }) => [kind, message])).toEqual([

@@ -135,7 +135,7 @@ test("unrelated merges pass held commits, which run in their own windows after a
   expect([mtuOn(r1), mtuOn(r1, "eth1"), mtuOn(r2)]).toEqual(["2000", "3000", "2000"]);
   const unapplied = [sunday, saturday].map((each) => ({ ...commitOf(each), state: "held" }));
   await hasOrigin({ state: "behind", applied: commitOf(last), unapplied });
-  await shows(sunday.commit.id, "apply", "pending", "is held");
+  await shows(sunday.commit.id, "apply", "pending", "is scheduled");
 
   await planOf(sunday, "held");
   await site.worker().shutDown();
@@ -367,7 +367,7 @@ test.each(["after-merge", "before-merge"])("a later pull request leaves a late d
   const unsent = await submit(mtu("far", 3000, "eth1", ["r2"]), `policy: per-device\n${windowAt(3)}`);
   await r2.setNetwork("unreachable");
   await moveTo(3);
-  await shows(unsent.commit.id, "apply", "pending", "late devices will catch up: r2");
+  await shows(unsent.commit.id, "apply", "pending", "is pending on r2");
   await r2.setNetwork("reachable");
   await json("bob", "drift", "r2");
   await shows(unsent.commit.id, "apply", "success", "is applied");
@@ -391,7 +391,7 @@ test("before the merge, a change that no device has is pending, also after a pus
   const first = await pull.apply();
   await r2.setNetwork("unreachable");
   await moveTo(3);
-  const waits = [5, expect.stringContaining("No device has the change yet. Late devices will catch up: r2.")];
+  const waits = [5, expect.stringContaining("No device has the change yet. It is pending on r2.")];
   expect(await jobEnd(site, first, "partial")).toEqual(waits);
   expect((await site.plan(first.plan)).outcomes).toContainEqual(R1_APPLIED);
   expect(pull.comment()).toContain("Merge once a device has the change");

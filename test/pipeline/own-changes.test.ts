@@ -67,7 +67,7 @@ test("the plan of a late device repeats no old read, and names the change of a l
   const plan = await lab.plan("service", "put", lab.path, "--policy", "per-device");
   expect(plan.text).toContain("differed at the last read");
   const result = await lab.tenure(1, "plan", "approve", plan.plan, "--digest", plan.digest, "--carry");
-  expect(result).toContain("No retry is needed for c2: late devices catch up");
+  expect(result).toContain("No retry is needed for c2: Tenure keeps trying");
 
   // Another old value makes the late device wait for a person.
   late.edit(interfaceXml("eth0", "<mtu>1300</mtu>"));

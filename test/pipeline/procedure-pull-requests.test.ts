@@ -108,7 +108,7 @@ test("a held procedure outlasts other merges, and its revert cancels it", async 
   const { plan, ...held } = await pull.merge();
   expect(held).toMatchObject({ exit: 5, notes: [], outcome: { state: "held" } });
   expect(await merged(service(2000))).toMatchObject({ exit: 0, notes: [] });
-  await pull.shows("apply", "pending", "is held, waiting for the maintenance window");
+  await pull.shows("apply", "pending", "is scheduled, waiting for the maintenance window");
   expect(await origin()).toMatchObject({ state: "behind", unapplied: [{ plan, state: "held" }] });
 
   const copy = Object.entries(procedure([mtu("r1", 8000)])).map(([name, text]) => [

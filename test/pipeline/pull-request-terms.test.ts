@@ -69,7 +69,7 @@ test("the review approves the terms, and the merge holds the plan", async () => 
   await pull.shows("review", "success", "Approved by bob");
   expect(await pull.comment()).toMatch(/\(canary\): r2[^]*Maintenance window: from Sat 7 Jan 2090 21:00 UTC until/u);
   expect(await pull.merge()).toMatchObject({ notes: [], ...ends("held") });
-  await pull.shows("apply", "pending", "is held, waiting for the maintenance window from Sat 7 Jan 2090 21:00 UTC");
+  await pull.shows("apply", "pending", "is scheduled, waiting for the maintenance window from Sat 7 Jan 2090 21:00 UTC");
   expect(mtuOn(r1)).toBeUndefined();
 });
 

@@ -342,7 +342,7 @@ test.each(["after-merge", "before-merge"])("a device that is down catches up aft
   expect(JSON.stringify(forge.repository.pulls)).toMatch(/r2, in desired state: create .*mtu/u);
   if (mode === "before-merge") {
     await pull.apply();
-    await pull.shows("apply", "success", "late devices will catch up: r2");
+    await pull.shows("apply", "success", "is pending on r2");
   }
   await pull.merge();
   const { owed } = await json("bob", "status");
@@ -361,7 +361,7 @@ test("a late device does not get the change of a pull request that was closed", 
   await r2.setNetwork("unreachable");
   const pull = await open("alice", file("a", 2000, ["r1", "r2"]), { options: { policy: "per-device" } });
   await pull.apply();
-  await pull.shows("apply", "success", "late devices will catch up: r2");
+  await pull.shows("apply", "success", "is pending on r2");
   await pull.close();
   await pull.shows("apply", "failure");
   expect(await json("bob", "status")).not.toHaveProperty("owed");

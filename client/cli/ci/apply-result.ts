@@ -18,7 +18,7 @@ export function applyLines(plan: PlanDetail, view: CiJobView): readonly string[]
   if (sentBy !== undefined) lines.push(`Its change was applied later, by ${sentBy.join(", ")}.`);
   if (late !== undefined) {
     const reach = unsent ? "No device has the change yet." : "Not every device has the change yet.";
-    lines.push(`${reach} Late devices will catch up: ${late.join(", ")}.`);
+    lines.push(`${reach} It is pending on ${late.join(", ")}.`);
   }
   if (incomplete !== undefined) lines.push(`Not complete: ${incomplete}`);
   return [...lines, ...blockers.map((each) => `Do not merge: ${each}`)];

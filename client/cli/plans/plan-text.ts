@@ -155,7 +155,7 @@ export function resultLines(plan: PlanDetail): readonly string[] {
     ...(plan.procedure === undefined ? [] : procedureLines(plan.procedure, plan.state)),
     ...(plan.lateDevices === undefined
       ? []
-      : [`No retry is needed for ${deviceRanges(plan.lateDevices)}: late devices catch up. See: tenure status`]),
+      : [`No retry is needed for ${deviceRanges(plan.lateDevices)}: Tenure keeps trying. See: tenure changes`]),
     ...cancelLines(plan),
   ];
 }

@@ -9,7 +9,7 @@ export async function findPlan(store: GraphStore, id: string): Promise<PlanView>
   const plan = await store.plan(id);
   if (plan !== undefined) return plan;
   const pruned = (await store.prunedAt()) === undefined ? "" : ". A pruned plan is only in backups and in tenure audit";
-  throw notFound("unknown-plan", `there is no plan ${id}`, `tenure plan list shows the plans${pruned}`);
+  throw notFound("unknown-plan", `there is no plan ${id}`, `tenure plan list${pruned}`);
 }
 
 export function watchPlan(

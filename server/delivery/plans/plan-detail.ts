@@ -79,8 +79,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
   const { store } = context;
   const { plan, digest } = view.plan;
   const header = await readHeader(store, digest);
-  const { sections, allowUnrelated, test, decommissioned, compliance, consent } = header;
-  const offersUnrelated = !allowUnrelated && (test ?? decommissioned ?? view.plan.isProcedure) === undefined;
+  const { sections, compliance, consent } = header;
   const read = changeReader(context);
   const line = await planLine(context, view, read);
   const commit = await sourceCommit(store, view.plan);
@@ -130,7 +129,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     ...(await unlessPruned(calendarFacts(context, view))),
     procedure: await unlessPruned(procedureStatus(store, view)),
     lateDevices: late.length === 0 ? undefined : late,
-    next: line.isPlannedAgain ? undefined : await nextCommands(context, view, { ...line, outcomes, offersUnrelated }),
+    next: line.isPlannedAgain ? undefined : await nextCommands(context, view, { ...line, outcomes }),
   };
 }
 

@@ -113,7 +113,7 @@ export function previewReport(job: CiJob, { review, digest, limit, setLines }: P
       facts.isBeforeMerge
         ? "This plan is not applied yet. After the review, run the apply job, and merge once it has succeeded."
         : "Nothing is applied yet. After the merge, a review counts as an approval if the change digest is still the same.",
-      ...(job.terms?.window === undefined ? [] : ["The approved plan is held until its maintenance window."]),
+      ...(job.terms?.window === undefined ? [] : ["The approved change is scheduled for its maintenance window."]),
     ],
     next: [],
     setLines,
@@ -157,7 +157,7 @@ export interface PlanFacts
 
 const UNSENT_ADVICE =
   "Merge once a device has the change. Other pull requests for this directory wait for that merge. " +
-  "If they cannot, merge without this status: the late devices still catch up.";
+  "If they cannot, merge without this status: they still get the change.";
 
 export function outcomeReport(
   job: CiJob,
@@ -219,9 +219,10 @@ function headlineOf(facts: PlanFacts): string {
   if (sentBy !== undefined) return `Applied by the later ${namesText(sentBy.map((each) => `plan ${each}`))}`;
   const step = awaitedStep(facts.procedure);
   if (step !== undefined) return `Plan ${plan} waits at ${step}`;
-  if (late === undefined) return `Plan ${plan} is ${state}${stateDetail(facts)}`;
-  const reach = facts.unsent ? "No device has the change yet" : `Plan ${plan} is ${state}`;
-  return `${reach}; late devices will catch up: ${deviceRanges(late)}`;
+  const status = state === PlanState.held ? "scheduled" : state;
+  if (late === undefined) return `Plan ${plan} is ${status}${stateDetail(facts)}`;
+  const subject = facts.unsent ? "No device has the change yet; it" : `Plan ${plan}`;
+  return `${subject} is pending on ${deviceRanges(late)}`;
 }
 
 function stateDetail({ state, superseded, isPlannedAgain, needsWindow, waitsFor }: PlanFacts): string {

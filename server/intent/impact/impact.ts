@@ -58,7 +58,7 @@ export async function serviceImpact(
     throw notFound(
       "unknown-service",
       `there is no service ${service} in revision ${String(revision)}`,
-      "tenure service list shows the names",
+      "tenure service list",
     );
   return { revision, subject: { service }, ...(await analyse(context, { service }, revision)) };
 }

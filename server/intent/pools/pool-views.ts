@@ -19,8 +19,7 @@ export async function listPools(context: CacheContext, query: RevisionQuery): Pr
 export async function getPool(context: CacheContext, name: string, query: RevisionQuery): Promise<PoolDetail> {
   const { store } = context;
   const [found] = await readPools(context, query, (pool) => pool.name === name);
-  if (found === undefined)
-    throw notFound("unknown-pool", `there is no pool ${name}`, "tenure pool list shows the names");
+  if (found === undefined) throw notFound("unknown-pool", `there is no pool ${name}`, "tenure pool list");
   const { view, values } = found;
   const names = await deviceNames(store);
   const reservations = values.reserved.map((each) => ({

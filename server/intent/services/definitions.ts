@@ -35,11 +35,7 @@ export async function getDefinition(
 ): Promise<DefinitionDetail> {
   const found = (await listDefinitions(store, query)).find((each) => each.name === name);
   if (found === undefined)
-    throw notFound(
-      "unknown-definition",
-      `there is no ${documentLabel(name)}`,
-      "tenure definition list shows the names",
-    );
+    throw notFound("unknown-definition", `there is no ${documentLabel(name)}`, "tenure definition list");
   const text = chosenText(found, query);
   return { ...found, ...text, content: JSON.parse(await store.documents.getText(text.document)) as unknown };
 }

@@ -39,7 +39,7 @@ export async function findServices(
 }
 
 function unknownService(name: string): Error {
-  return notFound("unknown-service", `there is no service ${name}`, "tenure service list shows the names");
+  return notFound("unknown-service", `there is no service ${name}`, "tenure service list");
 }
 
 export async function listServices(context: CacheContext, query: RevisionQuery): Promise<readonly ServiceView[]> {

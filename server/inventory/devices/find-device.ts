@@ -44,7 +44,7 @@ async function hadConfiguration(store: GraphStore, device: DeviceRecord, revisio
 }
 
 function unknownDevice(idOrName: string): RequestError {
-  return notFound("unknown-device", `there is no device ${idOrName}`, "tenure device list shows the names");
+  return notFound("unknown-device", `there is no device ${idOrName}`, "tenure device list");
 }
 
 /** The devices that ids, names and selectors identify, once each, or all managed and paused ones when none is named. */

@@ -11,7 +11,7 @@ export async function revisionOf(store: GraphStore, query: RevisionQuery): Promi
     throw notFound(
       "unknown-revision",
       `there is no revision ${query.revision}; the newest is ${current}`,
-      "tenure history shows them",
+      "tenure history",
     );
   }
   return query.at === undefined ? current : store.revisionAt(readInstant(query.at));

@@ -21,7 +21,7 @@ export async function exportedGoal(store: Pick<GraphStore, "condition">, host: s
 export async function exportedGoalText(store: GraphStore, host: string): Promise<string> {
   const exported = await exportedGoal(store, host);
   if (exported !== undefined) return store.documents.getText(exported.digest);
-  throw notFound("unknown-host", `no goal file of host ${host} was exported`, "tenure site list shows the hosts");
+  throw notFound("unknown-host", `no goal file of host ${host} was exported`, "tenure site list");
 }
 
 /** Idempotent. The caller holds the lock `host/NAME` and has stored the goal file. */

@@ -61,11 +61,7 @@ export async function upgradeServices(
   const versions = await definitionVersions(store, definition);
   const wanted = versions.get(version);
   if (versions.size === 0)
-    throw notFound(
-      "unknown-definition",
-      `there is no definition ${definition}`,
-      "tenure definition list shows the names",
-    );
+    throw notFound("unknown-definition", `there is no definition ${definition}`, "tenure definition list");
   if (wanted === undefined) {
     const message = `definition ${definition} has no version ${version}; available: ${[...versions.keys()].sort().join(", ")}`;
     throw notFound("unknown-definition", message, "put that version first");

@@ -34,11 +34,7 @@ export async function serviceForm(
   if (serviceName === undefined) {
     const newest = present.definitions.get(name);
     if (newest === undefined)
-      throw notFound(
-        "unknown-definition",
-        `there is no ${documentLabel(name)}`,
-        "tenure definition list shows the names",
-      );
+      throw notFound("unknown-definition", `there is no ${documentLabel(name)}`, "tenure definition list");
     if (documentKind(name) !== "definition") throw badRequest(`${documentLabel(name)} has no instances`);
     const secrets = await hidden(await withNested(store, [newest], present), []);
     return formOf(newest, secrets, await readsLiterals(store, reader));

@@ -181,7 +181,7 @@ export function pullRequestFlow(gitea: () => Gitea): void {
       await approve("bob", number);
       const merged = await lab.repository.merge("alice", number);
       expect(await apply(merged)).toMatchObject({ code: 5, notes: [], outcome: { state: "held" } });
-      expect(await comment(number)).toMatch(/is held, waiting for the maintenance window from .* 2090 21:00/u);
+      expect(await comment(number)).toMatch(/is scheduled, waiting for the maintenance window from .* 2090 21:00/u);
       expect([await status(merged), mtuOn(lab.devices.r2)]).toEqual(["pending", "4000"]);
       const revert = await open("unstated", file("edge", 4000, "r2"));
       expect(await apply(await lab.repository.merge("alice", revert.number))).toMatchObject({ code: 0 });

@@ -12,10 +12,7 @@ import { mergeInsteadOfRefresh } from "../../commits/diverged.ts";
 import { procedureCommands } from "../../procedures/continue-procedure.ts";
 import type { GoalContext } from "../staleness/changed-goals.ts";
 
-interface PlanFacts extends Pick<PlanDetail, "outcomes" | "staleBecause" | "revision">, Pick<PlanSummary, "change"> {
-  /** `--allow-unrelated` applies to the plan and was not given. */
-  readonly offersUnrelated: boolean;
-}
+type PlanFacts = Pick<PlanDetail, "outcomes" | "staleBecause" | "revision"> & Pick<PlanSummary, "change">;
 
 const UNSENT: readonly PlanState[] = [PlanState.stale, PlanState.expired, PlanState.failed, PlanState.aborted];
 
@@ -33,22 +30,16 @@ export async function nextCommands(
   const isUnsent = UNSENT.includes(view.state) || facts.staleBecause !== undefined;
   const merge = isUnsent ? await mergeInsteadOfRefresh(store, view) : undefined;
   if (merge !== undefined) return [merge];
-  const { plan, direction } = view.plan;
+  const { plan } = view.plan;
   const refresh = { purpose: "plan again", command: `tenure plan refresh ${plan}` };
-  if (view.state === PlanState.stale || facts.staleBecause !== undefined) {
-    if (!facts.offersUnrelated || direction === "accept" || direction === "export") return [refresh];
-    return [
-      refresh,
-      { purpose: "plan again and tolerate other changes", command: `${refresh.command} --allow-unrelated` },
-    ];
-  }
+  if (view.state === PlanState.stale || facts.staleBecause !== undefined) return [refresh];
   if (view.state === PlanState.expired || view.state === PlanState.failed) return [refresh];
   if (view.state !== PlanState.aborted && view.state !== PlanState.partial) return undefined;
   // A refresh would end the catch-up.
   if (facts.change?.status === "pending" && facts.change.plan === plan)
     return [
-      { purpose: "try the late devices now", command: `tenure plan retry ${plan}` },
-      { purpose: "stop the catch-up", command: `tenure plan cancel ${plan}` },
+      { purpose: "try the remaining devices now", command: `tenure plan retry ${plan}` },
+      { purpose: "stop trying", command: `tenure plan cancel ${plan}` },
       { purpose: "undo it", command: `tenure plan revert ${plan}` },
     ];
   const scope = await judgeRetry(context, view, []);
