@@ -9,6 +9,7 @@ import type { PlanSummary } from "../../../contract/api/plans/views.ts";
 import { packageRoot } from "../../../runtime/package-root.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
 import { eventually } from "../../support/eventually.ts";
+import { withDigest } from "../../support/examples/steps.ts";
 import {
   type Site,
   TWO_PORTS,
@@ -71,7 +72,7 @@ async function follow(
   for (const [index, command] of commands.entries()) {
     const [, PLAN, DIGEST] = /tenure approve (\S+) --digest (\w+)/u.exec(last) ?? [];
     const known: Readonly<Record<string, string | undefined>> = { ...values, PLAN, DIGEST };
-    const words = [...command.matchAll(/"\$?([^"]*)"|\S+/gu)].map(([bare, quoted]) => quoted ?? bare);
+    const words = [...withDigest(command).matchAll(/"\$?([^"]*)"|\S+/gu)].map(([bare, quoted]) => quoted ?? bare);
     last = await tenure(0, ...words.map((word) => known[word] ?? word));
     expect(last, command).toContain(shown[index]);
     all += last;
@@ -164,7 +165,7 @@ describe.concurrent("the guides", () => {
     const after = await site.start("up", { modules: NEXT_RELEASE, initialConfigXml, hostKey, port: before.port });
     const afterUpgrade = ["next: tenure import up", "invalid under the new modules", "becomes inconsistent", "managed"];
     await follow(commandsOf("Upgrade", 1), values, afterUpgrade);
-    await follow(commandsOf("Upgrade", 2), values, ["plan approve", "is applied", "in sync"]);
+    await follow(commandsOf("Upgrade", 2), values, ["tenure approve", "is applied", "in sync"]);
     expect((await site.service("noc")).status).toMatchObject({ kind: "consistent" });
     expect(after.configXml("running")).toBe(initialConfigXml);
   });

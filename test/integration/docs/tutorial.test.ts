@@ -7,6 +7,7 @@ import { text } from "node:stream/consumers";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../../runtime/package-root.ts";
 import { keepRunning } from "../../support/examples/lab.ts";
+import { withDigest } from "../../support/examples/steps.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 
 function spawnShell(script: string) {
@@ -42,8 +43,7 @@ async function follow(guide: string, setup: string, folder = ""): Promise<void> 
         continue;
       }
       const [, plan = "", digest = ""] = /tenure approve (\S+) --digest (\w+)/u.exec(last) ?? [];
-      // Without a terminal, the printed command has a digest in place of the question.
-      const piped = command.replace(/^tenure approve PLAN(?! --digest)/u, "$& --digest DIGEST");
+      const piped = withDigest(command);
       const { code, output } = await shell(setup + piped.replace("PLAN", plan).replace("DIGEST", digest));
       expect(code, `${command}\n${output}`).toBe(Number(/# exits with (\d)/u.exec(command)?.[1] ?? 0));
       expect(output, command).toContain(shown);

@@ -63,3 +63,8 @@ function commandsOf(lines: readonly string[], firstLine: number): readonly Step[
   }
   return commands;
 }
+
+/** A test has no terminal, so `tenure approve` gets the printed digest in place of the answer "y". */
+export function withDigest(command: string): string {
+  return command.replace(/\bapprove (?:PLAN|p-[a-z0-9]{8})\b(?!.*--digest)/gu, "$& --digest DIGEST");
+}

@@ -1,8 +1,9 @@
-/** The week of docs/guides/change-week.md, on real Gitea and a virtual clock. Nobody runs `plan approve`. */
+/** The week of docs/guides/change-week.md, on real Gitea and a virtual clock. Nobody runs `tenure approve`. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { eventually } from "../eventually.ts";
+import { hintsIn } from "../examples/hints.ts";
 import { blockAfter, expectOutputsInManual } from "../manual.ts";
 import { interfaceXml } from "../pipeline-site.ts";
 import type { Gitea } from "./gitea-server.ts";
@@ -132,7 +133,7 @@ export function changeWeek(gitea: () => Gitea, modes: readonly string[]): void {
       linesOf((await ntp.says(/Approved by/u)).replaceAll("\\", ""), /edge2, edge3.*(?:read|desired state)/u),
     );
     const rollout = await release(ntp, 5, "applying");
-    await showStatus(ntp, rollout, "pending");
+    await ntp.status("apply", "pending", rollout.commit.id);
     await rest(2);
     await moveTo("Wed 22:01");
     await showStatus(ntp, rollout, "success");
@@ -151,6 +152,8 @@ export function changeWeek(gitea: () => Gitea, modes: readonly string[]): void {
     await moveTo("Thu 15:00");
     const loop = await open("bob", "loop", serviceFile("loop", "shutdown", "edge2", { port: "eth1" }));
     const emergency = await release(loop, 5, "held");
+    const hints = hintsIn((await week.run("bob", ["plan", "show", emergency.plan])).out).map(({ command }) => command);
+    expect(hints).toContain(`tenure plan except ${emergency.plan} --reason TEXT`);
     await show(["plan", "except", emergency.plan, "--reason", "INC-4711: loop on eth1"]);
     await finish(loop, emergency);
     await rest(3);
@@ -161,7 +164,7 @@ export function changeWeek(gitea: () => Gitea, modes: readonly string[]): void {
     await edge3.setNetwork("reachable");
     await site.restart();
     await rest(4);
-    await show(["status"], /^(?:LATE DEVICE|edge\d +p-| +not applied)/u);
+    await show(["changes"]);
     await moveTo("Fri 12:01");
     await finish(lab, frozen);
     await rest(3);
@@ -176,7 +179,7 @@ export function changeWeek(gitea: () => Gitea, modes: readonly string[]): void {
     await finish(jumbo, saturday);
     await rest(0);
     await ntp.says(/Plan \S+ is applied/u);
-    await show(["plan", "list", "--state", "applied"]);
+    await show(["changes", "--since", "2030-12-10"], /^(?:TIME|2030)/u);
 
     for (const [device, changes] of Object.entries(CHANGES)) {
       const hours = changes.filter((each) => each !== OUT_OF_BAND).map((each) => each.split(":")[0]);
@@ -190,8 +193,6 @@ export function changeWeek(gitea: () => Gitea, modes: readonly string[]): void {
     await expect
       .poll(() => json("bob", "status"))
       .toMatchObject({ origins: [{ state: "up-to-date", unapplied: [] }], failedPlans: [] });
-    // The page opens with the list of the applied plans.
-    const inPageOrder = [...outputs.slice(-1), ...outputs.slice(0, -1)];
-    if (mode === "after-merge") expectOutputsInManual(PAGE, inPageOrder);
+    if (mode === "after-merge") expectOutputsInManual(PAGE, outputs);
   });
 }
