@@ -1,10 +1,15 @@
-/** Runs the examples of a manual page, and compares their output. UPDATE_GOLDEN=1 rewrites the output that differs. */
+/**
+ * Runs the examples of a manual page, compares their output, and follows the hints in it.
+ * UPDATE_GOLDEN=1 rewrites the output that differs.
+ */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { expect } from "vitest";
+import { followHint } from "./follow-hint.ts";
+import { hintsIn } from "./hints.ts";
 import { type Lab, startLab } from "./lab.ts";
 import { type Output, PLAN_ID, asOnTerminal, matchOutput } from "./output.ts";
-import { type Session, sessionsOf } from "./steps.ts";
+import { type Session, sessionsOf, withDigest } from "./steps.ts";
 
 const ADDED = ["tenure init", "tenure inventory load lab.csv"];
 const IMPORTED = [...ADDED, "tenure import --all"];
@@ -44,21 +49,38 @@ async function followSession({ start, devices, steps }: Session): Promise<readon
   const plans = new Plans();
   const differences: Difference[] = [];
   const setUp = START_STATES[start].map((command) => ({ kind: "hidden", command }) as const);
-  for (const step of [...setUp, ...steps]) {
+  const story = [...setUp, ...steps];
+  for (const [index, step] of story.entries()) {
     if (step.kind === "restart") await lab.restartServer();
     else if (step.kind === "file") writeFile(lab, step);
     else {
       const output = plans.noticed(await lab.run(plans.resolved(step.command)));
       if (step.kind === "hidden") expect(output.code, `${step.command}\n${output.out}${output.err}`).toBe(0);
       else if (!isAsShown(step, output, plans)) differences.push({ ...step, output });
+      const next = story[index + 1];
+      const isFollowed = next !== undefined && "command" in next && expectedCode(next.command) === 0;
+      if (index >= setUp.length && /\btenure /u.test(step.command))
+        await followHints(lab, output, isFollowed ? plans.resolved(next.command) : undefined);
     }
   }
   return differences;
 }
 
+/** `next`: the command that the story itself runs next. */
+async function followHints(lab: Lab, { out, err }: Output, next: string | undefined): Promise<void> {
+  for (const hint of hintsIn(`${out}\n${err}`)) {
+    if (hint.command === next && hint.people.length === 0) continue;
+    expect.soft(await followHint(lab, hint), `the hint "${hint.command}" in:\n${out}${err}`).toEqual([]);
+  }
+}
+
+function expectedCode(command: string): number {
+  return Number(/# exits with (\d+)/u.exec(command)?.[1] ?? 0);
+}
+
 /** A command must exit with 0, unless it ends with the comment `# exits with N` and the page shows its error. */
 function isAsShown({ command, shown }, output: Output, plans: Plans): boolean {
-  const code = Number(/# exits with (\d+)/u.exec(command)?.[1] ?? 0);
+  const code = expectedCode(command);
   expect(output.code, `exit code of ${command}\n${output.out}${output.err}`).toBe(code);
   const matched = matchOutput(shown, output);
   for (const [onPage, printed] of matched ?? []) plans.learn(onPage, printed);
@@ -85,13 +107,9 @@ class Plans {
     for (const [index, id] of (onPage.match(PLAN_ID) ?? []).entries()) this.#ids.set(id, ids[index]);
   }
 
-  /**
-   * `PLAN`, and an id that the page has not shown, mean the latest plan.
-   * The lab has no terminal, so `tenure approve` gets the printed digest in place of the answer "y".
-   */
+  /** `PLAN`, and an id that the page has not shown, mean the latest plan. */
   resolved(command: string): string {
-    return command
-      .replace(/\btenure approve (?:PLAN|p-[a-z0-9]{8})\b(?!.*--digest)/gu, "$& --digest DIGEST")
+    return withDigest(command)
       .replace(/\b(?:PLAN|p-[a-z0-9]{8})\b/gu, (id) => this.#ids.get(id) ?? this.#latest)
       .replace(/(?<=(p-[a-z0-9]{8}) .*--digest )\w+/gu, (_, id) => this.#digests.get(id) ?? "");
   }

@@ -16,6 +16,8 @@ export interface Lab {
   readonly folder: string;
   /** An `export` or `cd` also holds for later commands. */
   run(command: string): Promise<Output>;
+  /** The variables that the next command gets. */
+  environment(): Promise<Readonly<Record<string, string>>>;
   restartServer(): Promise<void>;
 }
 
@@ -60,6 +62,10 @@ export async function startLab(devices: string): Promise<Lab> {
       const [out, err] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
       if (/^(?:export|unset|cd) /u.test(command)) settings.push(command);
       return { code: child.exitCode, out: out.replaceAll(home, "~"), err: err.replaceAll(home, "~") };
+    },
+    async environment() {
+      const variables = await text(shell("env -0").stdout);
+      return Object.fromEntries(variables.split("\0").map((each) => each.split(/=(.*)/su, 2)));
     },
     async restartServer() {
       await server.stop();
