@@ -69,7 +69,22 @@ test("the review approves the terms, and the merge holds the plan", async () => 
   await pull.shows("review", "success", "Approved by bob");
   expect(await pull.comment()).toMatch(/\(canary\): r2[^]*Maintenance window: from Sat 7 Jan 2090 21:00 UTC until/u);
   expect(await pull.merge()).toMatchObject({ notes: [], ...ends("held") });
-  await pull.shows("apply", "pending", "is scheduled, waiting for the maintenance window from Sat 7 Jan 2090 21:00 UTC");
+  await pull.shows(
+    "apply",
+    "pending",
+    "is scheduled, waiting for the maintenance window from Sat 7 Jan 2090 21:00 UTC",
+  );
+  expect(mtuOn(r1)).toBeUndefined();
+});
+
+test("a refresh with --at moves a merged change, and an approval needs no time of its own", async () => {
+  const { r1, open, json } = await lab("gitlab");
+  const merged = await (await reviewed(await open(2000, SATURDAY))).merge();
+  const { plan, digest } = await json("alice", "plan", "refresh", merged.plan, "--at", "2090-01-14 22:00");
+  expect(await json("bob", "approve", plan, "--digest", digest)).toMatchObject({
+    change: { status: "scheduled" },
+    window: { at: "2090-01-14T22:00:00.000Z", until: "2090-01-15T02:00:00.000Z" },
+  });
   expect(mtuOn(r1)).toBeUndefined();
 });
 

@@ -7,6 +7,7 @@ import { OLDEST_START_DAYS, isOldStart } from "../../../../plan/approval/approva
 import { planOfSubmission } from "../../../base/new-id.ts";
 import { approvedHold } from "../../../delivery/plans/holds/holds.ts";
 import { conflict } from "../../../base/request-error.ts";
+import { readHeader } from "../../../base/stored/plan-document.ts";
 import type { CiJob } from "../ci-log.ts";
 import { planChain } from "../plan-chain.ts";
 import { wasPreviewed } from "./job-terms.ts";
@@ -35,7 +36,7 @@ export function missedWindow({ terms }: CiJob, zone: string): string | undefined
   return until <= Date.now() ? `the pull request's window ended at ${timestampText(until, zone)}` : undefined;
 }
 
-/** An approval that names no time of its own gets the window of the plan's pull request. Error: `bad-window`. */
+/** Unless the approval or a refresh names another time, the pull request's window holds. Error: `bad-window`. */
 export async function inStatedWindow(
   { store, timeZone }: ZoneContext,
   jobs: readonly CiJob[],
@@ -44,11 +45,16 @@ export async function inStatedWindow(
 ): Promise<Approval> {
   if (approval.hold === "hold" || (approval.at ?? approval.until) !== undefined) return approval;
   const job = await jobOfPlan(store, jobs, plan);
-  if (job === undefined) return approval;
+  if (job === undefined || (await hasRequestedWindow(store, plan))) return approval;
   const problem = missedWindow(job, timeZone) ?? uncheckedStart(jobs, job, timeZone);
   if (problem !== undefined)
     throw conflict("bad-window", problem, "approve with a new window, such as --at +1m --until +1h");
   return { ...approval, ...approvalTimes(job) };
+}
+
+async function hasRequestedWindow(store: GraphStore, plan: string): Promise<boolean> {
+  const view = await store.plan(plan);
+  return view !== undefined && (await readHeader(store, view.plan.digest)).window !== undefined;
 }
 
 /** The job that made the plan, or the one that it refreshes. */
