@@ -27,7 +27,7 @@ export async function followToRest(session: Session, id: string, { isRetry = fal
       if (isWorking) lastWork = performance.now();
       const mayCatchUp = expectsCatchUp(plan, isRetry) && performance.now() - lastWork < CATCH_UP_MS;
       if (!isWorking && !mayCatchUp) return plan;
-      session.progress.show(isWorking ? "planning again" : "waiting for late devices");
+      session.progress.show(isWorking ? "planning again" : "waiting for the remaining devices");
       await pause(POLL_MS);
     }
     if (plan.state === PlanState.applying) lastWork = performance.now();
@@ -42,7 +42,9 @@ function isBeingPlanned({ state, change, isPlannedAgain }: PlanDetail): boolean 
 }
 
 /** A device that is late only because of an unrelated change gets its own plan at once. */
-function expectsCatchUp({ change, outcomes, lateDevices = [] }: PlanDetail, isRetry: boolean): boolean {
+function expectsCatchUp({ state, change, outcomes, lateDevices = [] }: PlanDetail, isRetry: boolean): boolean {
+  // The last device has the change, but this plan does not show its outcome yet.
+  if (change?.status === "applied") return state === PlanState.partial;
   const hasChanged = outcomes.some(({ name, reason }) => lateDevices.includes(name) && isChangedDevice(reason?.code));
   return change?.status === "pending" && (isRetry || hasChanged);
 }
