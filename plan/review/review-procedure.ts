@@ -147,7 +147,7 @@ function stepNotes(alike: readonly Step[], drainedBefore: number | undefined): r
   const checks = alike.filter((step) => step.kind === "check");
   return distinct(
     alike.flatMap((step) => {
-      if (step.kind === "confirm") return `Waits for tenure plan continue: ${JSON.stringify(step.text)}`;
+      if (step.kind === "confirm") return `Waits until a person confirms: ${JSON.stringify(step.text)}`;
       if (step.kind === "wait") return `Waits for ${durationText(step.seconds)}.`;
       return step.kind === "check" ? checkNotes(step, checks, drainedBefore) : [];
     }),

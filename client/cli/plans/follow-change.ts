@@ -52,9 +52,14 @@ function expectsCatchUp({ state, change, outcomes, lateDevices = [] }: PlanDetai
 /** `approved`: the plan that the reader has just decided on. */
 export async function printChange(session: Session, plan: PlanDetail, approved: string): Promise<ExitCode> {
   const next = await nextSteps(session, plan);
-  const outcome = plan.outcomes.length === 0 && plan.state !== PlanState.applied ? [] : resultLines(plan);
+  const outcome = hasResult(plan) ? resultLines(plan) : [];
   session.result(plan, () => [statusLine(plan), ...outcome, ...next]);
   return exitCodeOf(plan, approved);
+}
+
+/** A procedure has steps in place of outcomes. */
+function hasResult({ state, outcomes }: PlanDetail): boolean {
+  return outcomes.length > 0 || state === PlanState.applied || state === PlanState.partial;
 }
 
 function statusLine(plan: PlanDetail): string {
@@ -62,7 +67,8 @@ function statusLine(plan: PlanDetail): string {
   return `Change ${plan.change.id} ${statusText(plan.change, plan)}.`;
 }
 
-function statusText({ status, reason }: ChangeSummary, { state, waitsFor, outcomes }: PlanDetail): string {
+function statusText({ status, reason }: ChangeSummary, plan: PlanDetail): string {
+  const { state, waitsFor } = plan;
   switch (status) {
     case "needs-approval":
       return reason === undefined ? `needs approval: ${waitsFor ?? state}` : `needs approval again: ${reason}`;
@@ -73,8 +79,8 @@ function statusText({ status, reason }: ChangeSummary, { state, waitsFor, outcom
     case "pending":
       return state === PlanState.partial ? `is pending ${reason ?? ""}` : `is pending: ${reason ?? state}`;
     case "needs-attention":
-      // The lines of the devices follow, and give the cause.
-      return `needs attention: ${outcomes.length > 0 ? `its plan is ${state}` : (reason ?? state)}`;
+      // The result follows, and gives the cause.
+      return `needs attention: ${hasResult(plan) ? `its plan is ${state}` : (reason ?? state)}`;
     case "cancelled":
       return `is cancelled: ${reason ?? state}`;
     case "applying":
