@@ -44,7 +44,7 @@ export function addDeviceRoutes(app: FastifyInstance, context: RequestContext, w
 
   route(app, "GET /v1/devices", async ({ query }) => deviceViews(store, await listDevices(store, query)));
   route(app, "GET /v1/devices/:device", async ({ params }) => {
-    const detail = await withDeviceWarnings(context, await deviceDetail(store, params.device));
+    const detail = await withDeviceWarnings(context, await deviceDetail(context, params.device));
     return { ...detail, ...(await nearFreezes(store, [detail])) };
   });
   route(app, "POST /v1/devices", ({ body, actor }) => addDevice(context, body, actor), upload);

@@ -95,8 +95,9 @@ export function addObserve(program: Command, cli: CliRun): void {
       const { outcomes } = await waitForRun(session, "drift", run, "reading and comparing");
       const found = await withNames(session, outcomes);
       const named = options.as === "cli" ? await withCommands(session, found) : found;
+      const untested = await untestedDevices(session, named);
       const details = await Promise.all(
-        sortNaturally(named, ({ name }) => name).map((each) => driftDetails(session, each)),
+        sortNaturally(named, ({ name }) => name).map((each) => driftDetails(session, each, untested.has(each.name))),
       );
       const hint = await outdatedHint(session, new Set(named.map(({ name }) => name)));
       session.result({ run, outcomes: named }, () =>
@@ -155,8 +156,21 @@ async function withCommands<T extends NamedDrift>(session: Session, outcomes: re
   return all;
 }
 
+/** The names of the drifted devices that Tenure may not correct yet. */
+async function untestedDevices(session: Session, outcomes: readonly NamedDrift[]): Promise<ReadonlySet<string>> {
+  const drifted = new Set(outcomes.filter(({ kind }) => kind === "drift").map(({ name }) => name));
+  const untested = new Set<string>();
+  if (drifted.size === 0 || session.form === "json") return untested;
+  for (const { name, provider, isReadOnly } of await session.api.call("GET /v1/devices")) {
+    if (!drifted.has(name) || provider !== "cli" || isReadOnly) continue;
+    const { needsTest } = await session.api.call("GET /v1/devices/:device", { params: { device: name } });
+    if (needsTest) untested.add(name);
+  }
+  return untested;
+}
+
 /** The changes that would correct the drift, and the next commands. */
-async function driftDetails(session: Session, outcome: NamedDrift): Promise<readonly TextLine[]> {
+async function driftDetails(session: Session, outcome: NamedDrift, needsTest: boolean): Promise<readonly TextLine[]> {
   if (outcome.kind !== "drift") return [];
   const section = await fetchDetails<PlanSection>(session, outcome.section);
   const operations = section?.operations ?? [];
@@ -168,7 +182,12 @@ async function driftDetails(session: Session, outcome: NamedDrift): Promise<read
     ...(more > 0 ? [`  and ${more} more`] : []),
     ...recordedLines(operations),
     ...(section?.findings ?? []).filter(isUndecided).map((finding) => `  ${findingNote(finding).text}`),
-    ...nextSteps(outcome, operations.length, section?.findings ?? []),
+    ...nextSteps(
+      { ...outcome, isReadOnly: outcome.isReadOnly ?? needsTest },
+      operations.length,
+      section?.findings ?? [],
+    ),
+    ...(needsTest ? [`To let Tenure correct it, first run: tenure device test ${outcome.name}`] : []),
   ];
 }
 

@@ -216,6 +216,7 @@ export const deviceDetail = deviceView
     freezes: nearFreezes,
     warnings: strings.optional().describe("Risks of every change to this device."),
     coveredBy: optionalText.describe("The device whose passed test covers this one: itself, or an equal."),
+    needsTest: z.boolean().optional().describe("Plans for it are refused until a device test covers it."),
   })
   .meta({ id: "DeviceDetail" });
 export type DeviceDetail = Output<typeof deviceDetail>;

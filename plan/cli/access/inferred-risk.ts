@@ -27,7 +27,7 @@ interface KnownSession extends ManagementAccess {
 }
 
 const UNKNOWN_END =
-  "Tenure connects to an address that no interface has (state it with tenure device set --provider-option managementAddress=ADDRESS), so its session may use any of them";
+  "Tenure connects to an address that no interface has (state it with tenure device set NAME --provider-option managementAddress=ADDRESS), so its session may use any of them";
 
 export function inferredRisk(
   { roles, shell, options }: DeviceProfile,

@@ -11,10 +11,13 @@ import { deviceView } from "../../inventory/devices/device-views.ts";
 import { findDevice } from "../../inventory/devices/find-device.ts";
 import { deviceScope } from "../../inventory/devices/import/device-scope.ts";
 import { coverageOf } from "../../inventory/devices/test-coverage.ts";
+import type { ServerContext } from "../../inventory/server-context.ts";
+import { lacksTest } from "../../delivery/plans/planning/cli-refusals.ts";
 import { isLostDocument } from "../../../graph/store-error.ts";
 import { runningState } from "../../inventory/running/versions.ts";
 
-export async function deviceDetail(store: GraphStore, idOrName: string): Promise<DeviceDetail> {
+export async function deviceDetail(context: ServerContext, idOrName: string): Promise<DeviceDetail> {
+  const { store } = context;
   const device = await findDevice(store, idOrName);
   const read = (digest: string): Promise<string> => store.documents.getText(digest);
   const imported = (await store.moduleSets(device.id)).at(0)?.moduleSet;
@@ -29,6 +32,7 @@ export async function deviceDetail(store: GraphStore, idOrName: string): Promise
     save: device.save,
     commitClass: device.commitClass,
     coveredBy: coverage.kind === "covered" ? coverage.by : undefined,
+    needsTest: (await lacksTest(context, device)) || undefined,
     discovery:
       device.discovery === undefined
         ? undefined

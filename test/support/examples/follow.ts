@@ -99,6 +99,8 @@ class Plans {
       this.#digests.set(id, digest);
       this.#latest = id;
     }
+    // Such a plan is printed without an approval command.
+    this.#latest = /^Change (p-[a-z0-9]{8}): .*^It cannot be approved now/msu.exec(output.out)?.[1] ?? this.#latest;
     return output;
   }
 
@@ -111,7 +113,11 @@ class Plans {
   resolved(command: string): string {
     return withDigest(command)
       .replace(/\b(?:PLAN|p-[a-z0-9]{8})\b/gu, (id) => this.#ids.get(id) ?? this.#latest)
-      .replace(/(?<=(p-[a-z0-9]{8}) .*--digest )\w+/gu, (_, id) => this.#digests.get(id) ?? "");
+      .replace(/(?<=(p-[a-z0-9]{8}) .*) --digest \w+/gu, (_, id) => this.#digestOption(id));
+  }
+
+  #digestOption(id: string): string {
+    return this.#digests.has(id) ? ` --digest ${this.#digests.get(id)}` : "";
   }
 }
 

@@ -33,5 +33,5 @@ function addressed(before: string): readonly string[] {
 
 /** The reader must replace a word such as `NAME` or `FILE|DIR`. Any text is a valid `TEXT` or `REASON`. */
 export function hasBlank({ command }: Hint): boolean {
-  return / (?!TEXT\b|REASON\b)[A-Z]{3,}\b/u.test(command);
+  return /[ =](?!TEXT\b|REASON\b)[A-Z]{3,}\b/u.test(command);
 }

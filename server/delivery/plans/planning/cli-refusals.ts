@@ -64,6 +64,12 @@ async function deviceRecord(store: GraphStore, id: string): Promise<DeviceRecord
   return device;
 }
 
+/** Whether a plan for this device would be refused for lack of a device test. */
+export async function lacksTest(context: GoalContext, device: DeviceRecord): Promise<boolean> {
+  if (device.provider !== PROVIDER || !needsTest(device, context.profileOf(device))) return false;
+  return (await missingTest(context.store, device, device.commitClass)).length > 0;
+}
+
 function needsTest({ providerOptions }: DeviceRecord, { shell, options }: DeviceProfile): boolean {
   const permission = providerOptions?.["writeUntested"] ?? options?.["writeUntested"];
   return shell?.untested === true && permission !== "true";
