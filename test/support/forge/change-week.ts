@@ -55,7 +55,7 @@ async function startWeek(gitea: Gitea, mode: string) {
         const { openPlans, holders, spoiled = [] } = await json("bob", "status");
         // A stale plan of a pull request is replaced at once, that of a late device only in its window.
         const waits = openPlans.map(({ waitsFor, staleBecause, commit }) => (commit && staleBecause) ?? waitsFor);
-        const expected = Array.from({ length: count }, () => expect.stringMatching(/window .*from 2030/u));
+        const expected = Array.from({ length: count }, () => expect.stringMatching(/window .*from .* 2030 /u));
         expect([waits, holders, spoiled], JSON.stringify([waits, spoiled])).toEqual([expected, [], []]);
         return true;
       },
@@ -179,7 +179,7 @@ export function changeWeek(gitea: () => Gitea, modes: readonly string[]): void {
     await finish(jumbo, saturday);
     await rest(0);
     await ntp.says(/Plan \S+ is applied/u);
-    await show(["changes", "--since", "2030-12-10"], /^(?:TIME|2030)/u);
+    await show(["changes", "role=core", "--since", "2030-12-10"], /^(?:TIME|2030)/u);
 
     for (const [device, changes] of Object.entries(CHANGES)) {
       const hours = changes.filter((each) => each !== OUT_OF_BAND).map((each) => each.split(":")[0]);
