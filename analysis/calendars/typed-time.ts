@@ -54,17 +54,19 @@ export function readTypedTime(typed: string, context: TimeContext): number | str
 
 /** A reading is what the zone's clocks show, as milliseconds. A date alone means its midnight. */
 function datedReading(text: string): number | undefined {
-  const match = /^(\d{4}-\d\d-\d\d)(?:[t ](\d\d?)(:\d\d(?::\d\d)?)(?:(?<=:\d\d:\d\d)\.(\d{3}))?)?$/u.exec(text);
+  const match = /^(\d{4}[-/]\d\d[-/]\d\d)(?:[t ](\d\d?)(:\d\d(?::\d\d)?)(?:(?<=:\d\d:\d\d)\.(\d{3}))?)?$/u.exec(text);
   const [, date, hour = "00", rest = ":00", milliseconds = "0"] = match ?? [];
-  const reading = date === undefined ? undefined : readLocalTime(`${date} ${hour.padStart(2, "0")}${rest}`);
+  const reading =
+    date === undefined ? undefined : readLocalTime(`${date.replaceAll("/", "-")} ${hour.padStart(2, "0")}${rest}`);
   return reading === undefined ? undefined : reading + Number(milliseconds);
 }
 
 /** `sat 12 jan 2030 22:00`, as Tenure prints a window. A weekday must agree with the date. */
 function printedReading(text: string): number | undefined {
-  const format = /^\d/u.test(text) ? "d MMM yyyy H:mm" : "EEE d MMM yyyy H:mm";
-  const time = DateTime.fromFormat(text, format, { zone: "utc", locale: "en-US" });
-  return time.isValid ? time.toMillis() : undefined;
+  const day = /^\d/u.test(text) ? "d MMM yyyy" : "EEE d MMM yyyy";
+  const formats = [day, `${day} H:mm`, `${day} H:mm:ss`];
+  const times = formats.map((format) => DateTime.fromFormat(text, format, { zone: "utc", locale: "en-US" }));
+  return times.find(({ isValid }) => isValid)?.toMillis();
 }
 
 /** A day without a time is its midnight, which is natural only for the start of a report. */

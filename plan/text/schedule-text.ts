@@ -43,7 +43,7 @@ export function slotLines(slot: ShownSlot): readonly string[] {
 function sourceText({ calendars, selected, isStated, freeze }: ShownSlot): string {
   if (calendars.length === 0) return "no calendar";
   const names = `calendar ${namesText(calendars)}${selected === undefined ? "" : ` on ${selected}`}`;
-  if (isStated === true) return `as approved; allowed by ${names}`;
+  if (isStated === true) return `as stated; allowed by ${names}`;
   return freeze === undefined ? names : `${names}; freeze: ${freeze}`;
 }
 

@@ -159,7 +159,7 @@ test("a calendar or label that changes while a plan waits takes effect", async (
   const freezes = [{ from: "2031-04-01T00:00", to: "2031-05-01T00:00", reason: "audit" }];
   await site.putCalendar("moved", { devices: ["zone=frozen"], freezes });
   await site.moveTo("2031-04-08T00:00Z");
-  await waitsFor(plan, "from Thu 1 May 2031 00:00 UTC (freeze: audit)");
+  await waitsFor(plan, "the end of the freeze on Thu 1 May 2031 00:00 UTC: audit");
   expect(writesTo(device)).toEqual([]);
   await label("thawed");
   expect(await endOf(plan)).toBe("applied");

@@ -79,7 +79,8 @@ test("an unrelated change moves the approval to a new plan with the same window,
   expect((await lab.apply("set", "b", "/system/contact", "noc")).text).not.toContain(first.plan);
   const second = await successor(first, "held");
   expect(second).toMatchObject({ window, approvals: [{ carriedFrom: first.plan }] });
-  expect(await lab.tenure(1, "plan", "cancel", first.plan)).toContain(second.plan);
+  const refusal = await site.refusal(site.api.post(`/plans/${first.plan}/cancel`, {}));
+  expect(JSON.stringify(refusal)).toContain(second.plan);
   expect(await audited(lab, second, "plan.approve")).toContain(`carried over from plan ${first.plan}`);
 
   expect((await lab.apply("set", "b", MTU, "1400")).text).toContain(`plan ${second.plan} is held`);

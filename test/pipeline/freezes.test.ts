@@ -63,11 +63,19 @@ test("a freeze is reviewed and shown, an admin lets one change pass, and its end
     undefined,
   ]);
 
+  const weekend = await json(`set ams1 ${mtuPath()} 1500 --at 2060-01-10T22:00`);
+  const review = await text(`plan show ${weekend.plan}`);
+  expect([review.includes("ams1: no window"), review.includes("plan except")]).toEqual([true, false]);
+  expect((await approve(weekend)).text).toContain(`tenure plan refresh ${weekend.plan} --at TIME, or change the`);
+  const moved = await json(`plan refresh ${weekend.plan} --at 2060-01-12T05:00`);
+  expect(moved.schedule).toMatchObject([{ from: "2060-01-12T05:00:00.000Z", until: "2060-01-12T08:00:00.000Z" }]);
+  await as("author", `plan withdraw ${moved.plan}`);
+
   const [urgent, ordinary] = [await change("ams1", 1400), await change("ams2", 1300)];
   const hint = `ask an admin to run: tenure plan except ${urgent.plan} --reason TEXT`;
   expect(await text(`plan show ${urgent.plan}`)).toContain(hint);
   expect((await approve(urgent)).text).toContain(hint);
-  await approve(ordinary);
+  expect((await approve(ordinary)).text).toContain("the end of the freeze on Mon 12 Jan 2060 06:00 CET: stocktaking");
   expect(await json(`plan except ${urgent.plan} --reason INC-1`)).toMatchObject({ code: "forbidden", remedy: hint });
   expect((await as("admin1", `plan except ${urgent.plan} --reason INC-1`)).code).toBe(0);
   await site.waitForPlan(urgent.plan);
@@ -77,7 +85,7 @@ test("a freeze is reviewed and shown, an admin lets one change pass, and its end
   ]);
 
   expect(await text("freeze ams2 --end")).toContain(`tenure freeze --end ${calendar}`);
-  await apply("freeze site=ams --end");
+  await apply("freeze --end");
   expect([(await site.waitForPlan(ordinary.plan)).state, await json("freeze")]).toEqual(["applied", []]);
 });
 
@@ -100,6 +108,7 @@ test("a put of a directory leaves the command's freeze alone, and a freeze in it
   writeFileSync(file, calendarText("fra1", { freezes: [] }));
   await apply(put);
   expect(await json("freeze")).toMatchObject([{ reason: "repair" }]);
+  await apply("freeze ams1 --end");
 });
 
 test("a freeze that has run out leaves no trace in plans, and protects no label", async () => {

@@ -107,7 +107,7 @@ test("the late devices of a plan that missed its window wait for its retry", asy
   await approve(plan);
   await eventually("the wait", async () =>
     (await site.status()).openPlans.find(
-      (each) => each.plan === plan.plan && each.waitsFor?.includes("2030-03-09 22:00"),
+      (each) => each.plan === plan.plan && each.waitsFor?.includes("Sat 9 Mar 2030 22:00"),
     ),
   );
   const other = await put("c-other", ["c3"], [{ ...MTU, value: 1400 }]);
@@ -253,7 +253,7 @@ test("a stated window is not called that of a calendar, and a calendar is named 
   expect(text).toContain(
     "waiting for the maintenance window from Sat 6 Jul 2030 22:00 UTC until Sat 6 Jul 2030 23:00 UTC.",
   );
-  expect(text).toContain("(as approved; allowed by calendar j2 on j2)");
+  expect(text).toContain("(as stated; allowed by calendar j2 on j2)");
 });
 
 const decide = ({ plan, digest }, terms) => site.api.post(`/plans/${plan}/approve`, { digest, ...terms });

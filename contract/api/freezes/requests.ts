@@ -15,7 +15,9 @@ export const startFreezeRequest = z.strictObject({
 export type StartFreezeRequest = Output<typeof startFreezeRequest>;
 
 export const endFreezeRequest = z.strictObject({
-  names: z.array(text).describe("The name of its calendar, or its devices as the calendar has them."),
+  names: z
+    .array(text)
+    .describe("The name of its calendar, or its devices as the calendar has them. None: the only freeze."),
   ...label,
 });
 export type EndFreezeRequest = Output<typeof endFreezeRequest>;

@@ -6,7 +6,7 @@ import { DEFAULT_ZONE, appointmentText, spanText } from "../../../plan/text/time
 import { namesText } from "../../../plan/text/value-text.ts";
 import type { Calendar, Span } from "../../../services/documents/calendars/calendar-types.ts";
 import { closedAt, exceptionHint } from "./exception-hints.ts";
-import { restrictionsOf } from "./restrictions.ts";
+import { EXCEPTION_MS, restrictionsOf } from "./restrictions.ts";
 import { type OpenSlot, type Slot, isStatedWindow } from "./schedule.ts";
 
 /** Those with windows come first, because the times of a slot are mostly theirs. */
@@ -50,8 +50,10 @@ export function slotText(slot: OpenSlot, now: number, teamZone = zoneOf(slot)): 
   const span = { from: slot.span.from, until: endOf(slot.span) };
   if (calendarNames(slot).length === 0 || isStatedWindow(slot, now))
     return `the maintenance window ${spanText(span, teamZone)}`;
-  const window = `the window of ${calendarsText(slot)} ${spanText(span, zoneOf(slot))}`;
   const freeze = freezeOf(slot, now);
+  if (freeze !== undefined && calendarsOf(slot).every(({ windows }) => windows.length === 0))
+    return `the end of the freeze on ${appointmentText(span.from, zoneOf(slot))}: ${freeze} (${calendarsText(slot)})`;
+  const window = `the window of ${calendarsText(slot)} ${spanText(span, zoneOf(slot))}`;
   return freeze === undefined ? window : `${window} (freeze: ${freeze})`;
 }
 
@@ -65,10 +67,12 @@ export function noWindow(plan: string, slot: Slot, within: Span, { isRequested =
   const otherTime = isRequested
     ? `move its window with: tenure plan refresh ${plan} --at TIME`
     : "approve it for a longer time";
+  // An exception would have ended before a later start.
+  const exception = within.from < Date.now() + EXCEPTION_MS ? hintAt(plan, slot, within.from) : undefined;
   const remedies = [
     ...(end === undefined ? [] : [otherTime]),
     ...(names.length > 1 && slot.devices.length > 1 ? ["plan it with --policy per-device"] : []),
-    hintAt(plan, slot, within.from) ?? "change the calendar",
+    exception ?? "change the calendar",
   ];
   return {
     code: "no-window",

@@ -49,7 +49,8 @@ function nextFreezes({ freezes }: Calendar, now: number): readonly Freeze[] {
 /** Devices must be given as the calendar has them: ending the freeze of one device must not open its whole site. */
 function chosenCalendar(frozen: readonly StoredCalendar[], names: readonly string[]): StoredCalendar {
   const key = (list: readonly string[]): string => JSON.stringify([...list].sort());
-  const matching = frozen.filter(({ name, devices }) => [key([name]), key(devices)].includes(key(names)));
+  const isNamed = ({ name, devices }: Calendar): boolean => [key([name]), key(devices)].includes(key(names));
+  const matching = names.length === 0 && frozen.length === 1 ? frozen : frozen.filter(isNamed);
   const [only, second] = matching;
   if (only !== undefined && second === undefined) return only;
   if (frozen.length === 0) throw notFound("unknown-freeze", "no freeze is active or coming");

@@ -14,6 +14,7 @@ import type { RequestContext } from "../../inventory/request-context.ts";
 import { planCalendar } from "./plan-calendar.ts";
 
 const MINUTE_MS = 60_000;
+const DATE_ALONE = /^[^+:]*\d{4}[^:]*$/u;
 
 export async function startFreeze(
   context: RequestContext,
@@ -41,13 +42,13 @@ export async function startFreeze(
 
 /** In whole minutes, which cover the requested time. */
 function readSpan(request: StartFreezeRequest, zone: string): Span {
-  if (/^[\d-]{10}$/u.test(request.until))
-    throw badRequest(
-      `--until ${request.until} may or may not include that day; add a time, such as '${request.until} 06:00'`,
-    );
   const now = Date.now();
   const from = request.from === undefined ? now : readTime(request.from, { zone, now, near: { after: now } });
   const until = readTime(request.until, { zone, now, near: { after: Math.max(from, now) } });
+  if (DATE_ALONE.test(request.until))
+    throw badRequest(
+      `--until ${request.until} may or may not include that day; add a time, such as '${request.until} 06:00'`,
+    );
   const end = `--until ${appointmentText(until, zone)}`;
   if (isOldStart(from, now))
     throw badRequest(`--from ${appointmentText(from, zone)} is long past; omit it to start now`);

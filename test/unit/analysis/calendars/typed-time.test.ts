@@ -28,6 +28,9 @@ describe("a typed time", () => {
     ["Sat, 22:00 CET", "2030-01-12T21:00"],
     ["sat 22:00 UTC", "2030-01-12T22:00"],
     ["12 Jan 2030 22:00", "2030-01-12T21:00"],
+    ["12 Jan 2030 22:00:00", "2030-01-12T21:00"],
+    ["12 Jan 2030", "2030-01-11T23:00"],
+    ["2030/01/12 22:00", "2030-01-12T21:00"],
     ["2030-10-27 02:30 CEST", "2030-10-27T00:30"],
     ["2030-10-27 02:30 CET", "2030-10-27T01:30"],
   ])("%j is %s UTC", (text, expected) => expect(read(text)).toBe(expected));
@@ -46,6 +49,10 @@ describe("a typed time", () => {
   test.each(["", "sat", "sa 22:00", "24:00", "10pm", "2030-02-30 10:00", "12/01/2030", "2h", "constructor 10:00"])(
     "%j is refused with the accepted forms",
     (text) => expect(read(text)).toContain("is not a time; write it like"),
+  );
+
+  test.each(["12.01.2030 22:00", "1/12/2030 22:00", "47495.9"])("%j could mean several days, and is refused", (text) =>
+    expect(read(text)).toContain("is not a time"),
   );
 
   test("a weekday or a zone that contradicts the rest is refused", () => {
