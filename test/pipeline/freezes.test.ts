@@ -63,9 +63,10 @@ test("a freeze is reviewed and shown, an admin lets one change pass, and its end
     undefined,
   ]);
 
-  const weekend = await json(`set ams1 ${mtuPath()} 1500 --at 2060-01-10T22:00`);
+  const weekend = await json(`set ams1 ${mtuPath()} 1450 --at 2060-01-10T22:00`);
   const review = await text(`plan show ${weekend.plan}`);
-  expect([review.includes("ams1: no window"), review.includes("plan except")]).toEqual([true, false]);
+  expect(review).toContain("ams1: no window");
+  expect(review).not.toContain("plan except");
   expect((await approve(weekend)).text).toContain(`tenure plan refresh ${weekend.plan} --at TIME, or change the`);
   const moved = await json(`plan refresh ${weekend.plan} --at 2060-01-12T05:00`);
   expect(moved.schedule).toMatchObject([{ from: "2060-01-12T05:00:00.000Z", until: "2060-01-12T08:00:00.000Z" }]);
