@@ -1,7 +1,7 @@
 /** The devices of `tenure simulate --devices`: sites of two routers and four switches. */
 import { join } from "node:path";
 import { packageRoot } from "../../../runtime/package-root.ts";
-import type { LabDevice } from "./lab-folder.ts";
+import { LAB_USER, type LabDevice } from "./lab-folder.ts";
 
 export const MAX_DEVICES = 240;
 
@@ -35,8 +35,10 @@ export function exampleNetwork(count: number): readonly LabDevice[] {
 function system(hostname: string): string {
   const server = ["192.0.2.123", "192.0.2.124"].map((address) => entry({ address }));
   const selectors = { selector: entry({ facility: "ALL", severity: "WARNING" }) };
+  const user = entry({ username: LAB_USER }, { role: "SYSTEM_ROLE_ADMIN" });
   return root("system", "system", {
     config: { hostname },
+    aaa: { authentication: { users: { user } } },
     ntp: { config: { enabled: true }, servers: { server } },
     logging: { "remote-servers": { "remote-server": entry({ host: "192.0.2.14" }, {}, { selectors }) } },
   });

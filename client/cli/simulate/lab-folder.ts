@@ -8,6 +8,8 @@ import { CliError } from "../../cli-error.ts";
 import { readUserBytesSync } from "../../../runtime/user-file.ts";
 import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
+export const LAB_USER = "admin";
+
 export interface LabDevice {
   readonly name: string;
   readonly labels?: Labels;
@@ -40,7 +42,7 @@ export class LabFolder {
 
   /** Returns the path of its simulator file. */
   writeDevice({ name, settings, configXml }: LabDevice): string {
-    const users = [{ name: "admin", password: this.#read("password") }];
+    const users = [{ name: LAB_USER, password: this.#read("password") }];
     const initialConfigFile = configXml === undefined ? undefined : this.#write(`${name}.initial.xml`, configXml);
     return this.#write(`${name}.device.json`, JSON.stringify({ initialConfigFile, ...settings, name, users }));
   }
