@@ -126,7 +126,9 @@ export function reviewDevice(
         ...sortNaturally(lines, ({ path }) => path).flatMap((line) => ownershipNote(service, line, nodeText) ?? []),
       ]),
       ...(direction === "accept" ? acceptedNotes(section, nodeText) : findingNotes(section, direction, all, nodeText)),
-      ...(section.effects ?? []).map(effectNote),
+      ...(section.effects ?? []).map((each) =>
+        isVlanMove(each, section.operations) ? bookkeeping(note(each.message)) : effectNote(each),
+      ),
       ...(section.completeness === "complete" ? [] : [warning("only part of the running configuration was read.")]),
       ...(section.checks ?? []).map((check) => note(checkText(check))),
       ...stateNotes(section).map((text) => note(text)),
@@ -134,6 +136,13 @@ export function reviewDevice(
       ...writeNotes(section),
     ].map(limitsAtStake(section, all)),
   };
+}
+
+/** `access vlan 10 -> 40`, marked as disruptive, already says that the port leaves VLAN 10. */
+function isVlanMove({ message, operations: paths }: SectionEffect, operations: readonly OperationDocument[]): boolean {
+  const lost = / no longer carries VLAN (\d+)$/u.exec(message)?.[1];
+  const move = lost === undefined || paths.length !== 1 ? undefined : operations.find(({ path }) => path === paths[0]);
+  return move?.op === "replace" && [lost, Number(lost)].some((vlan) => vlan === move.before);
 }
 
 function effectNote({ kind, message }: SectionEffect): Note {

@@ -12,10 +12,11 @@ import { type Note, bookkeeping, nodeNote, warning } from "./notes.ts";
 
 type Removed = Extract<ServiceLine, { readonly kind: "removed" }>;
 
-/** What the device's section deletes. A preview has none, so it cannot tell a replaced value from an adopted one. */
 export interface Deletions {
-  readonly valueAt: (path: string) => PlainJson | undefined;
-  readonly removedServices: ReadonlySet<string>;
+  /** The deleted value. A preview has none, so it cannot tell a replaced value from an adopted one. */
+  readonly valueAt?: (path: string) => PlainJson | undefined;
+  /** The services that stay, and whose documents no longer state a node. */
+  readonly editedServices: ReadonlySet<string>;
 }
 
 const MAX_NAMED = 10;
@@ -29,25 +30,28 @@ export function deletionsOf(operations: readonly OperationDocument[]): Deletions
     return isContent(parent) ? parent[pathSegments(path).at(-1) ?? ""] : undefined;
   };
   const causes = deletes.flatMap((each) => each.causes);
-  const removed = causes.flatMap((cause) => (cause.kind === "service-remove" ? cause.service : []));
-  return { valueAt, removedServices: new Set(removed) };
+  const edited = causes.flatMap((cause) => (cause.kind === "service-put" ? cause.service : []));
+  return { valueAt, editedServices: new Set(edited) };
 }
 
 export function removalNotes(
   service: string,
   lines: readonly ServiceLine[],
-  { valueAt, removedServices }: Deletions = deletionsOf([]),
+  { valueAt, editedServices }: Deletions,
   nodeText: NodeText = pathWithValue,
 ): readonly Note[] {
   const removed = lines.filter((line) => line.kind === "removed");
   const unowned = outermost(removed.filter((line) => line.unowned === true));
   const older = outermost(removed.filter((line) => line.unowned !== true && line.existedSince !== undefined));
-  const wasReplaced = ({ path, existedValue }: Removed): boolean =>
-    existedValue !== undefined && !isEntry(path) && valueText(existedValue) !== valueText(valueAt(path));
+  const isEdited = editedServices.has(service);
+  const wasReplaced = ({ path, existedValue }: Removed): boolean => {
+    if (isEdited || valueAt === undefined || existedValue === undefined || isEntry(path)) return false;
+    return valueText(existedValue) !== valueText(valueAt(path));
+  };
   const adopted = byObject(older.filter((line) => !wasReplaced(line))).map((group) => {
     const note = adoptedNote(service, group, nodeText);
     // The diff already shows a setting that an edited document no longer has.
-    return removedServices.has(service) || group.some(({ path }) => isEntry(path)) ? note : bookkeeping(note);
+    return isEdited && !group.some(({ path }) => isEntry(path)) ? bookkeeping(note) : note;
   });
   return [
     ...adopted,

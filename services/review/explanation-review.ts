@@ -33,10 +33,11 @@ export function reviewExplanations(
   });
   const notes = sortNaturally(explanations, ({ path }) => path).flatMap((each) => noteOf(each, why(each)) ?? []);
   const removed = explanations.filter((each) => each.kind === "removed" || each.kind === "swept");
+  const editedServices = new Set([...effects].flatMap(([service, effect]) => (effect === "put" ? service : [])));
   const removals = sortNaturally(
     grouped(removed, ({ service }) => service),
     ([service]) => service,
-  ).flatMap(([service, own]) => removalNotes(service, serviceLines(own)));
+  ).flatMap(([service, own]) => removalNotes(service, serviceLines(own), { editedServices }));
   return { name, cause, lines: nestedDiff(changes), notes: [...removals, ...notes] };
 }
 

@@ -17,7 +17,8 @@ afterAll(() => site.stop());
 const cli = commandLine(site);
 const printed = async (line, input) => {
   const { text } = await cli.tenure(line, input);
-  return text;
+  // The progress line, which a terminal erases.
+  return text.replace(/^planning\n/mu, "");
 };
 const [labSwitch, , labRouter] = exampleNetwork(3);
 
@@ -142,7 +143,13 @@ test("a port's new VLAN is one line, and missing protections follow the summary"
     "interface GigabitEthernet1/0/5\n switchport mode access\n switchport access vlan 10\n no shutdown\nvlan 40\n",
   );
   const text = await cli.ok("load c1 @", "interface GigabitEthernet1/0/5\n switchport access vlan 40\n");
-  expectQuiet(text, "  ~   switchport access vlan 10 -> 40\n");
+  expectQuiet(text, "  ~   switchport access vlan 10 -> 40 ");
+  expect(text).toContain("! disruptive");
+  const trunk = await cli.ok(
+    "load c1 @",
+    "interface GigabitEthernet1/0/5\n switchport mode trunk\n switchport trunk allowed vlan 40\n",
+  );
+  expect(trunk).toContain("Warning: c1: GigabitEthernet1/0/5 no longer carries");
   expect(text).toMatch(/^1 change on 1 device\. c1: .*not atomic; no lock\.$/mu);
 });
 
@@ -153,7 +160,8 @@ test.for(["eos", "gnmi", "restconf"])(
     if (kind === "restconf") await labDevice(name, kind, labSwitch, { restconf: { entityTags: "none" } });
     else await FAMILIES[kind].start(name);
     const { outcomes } = await site.apply(await cli.plan(`load ${name} @`, FAMILIES[kind].text));
-    expect(outcomes.map((each) => [each.kind, each.warnings])).toEqual([["applied", undefined]]);
+    expect(outcomes.map(({ kind }) => kind)).toEqual(["applied"]);
+    expect(JSON.stringify(outcomes)).not.toContain("unguarded");
     expect(await cli.ok(`device show ${name}`)).toContain("no lock");
   },
 );
@@ -170,17 +178,15 @@ describe("a procedure on adopted ports", () => {
 
   test("warns of its drain for as long as it lasts, advises no edit, and folds its ways back", async () => {
     for (const name of ["r1", "r2"]) await labDevice(name, "netconf", labRouter);
-    const office = resource("Interface", "office", "r1, r2", {
-      name: "Ethernet2",
-      description: "office",
-      enabled: true,
-    });
-    await cli.apply("service put @ --adopt", office);
+    for (const name of ["r1", "r2"]) {
+      const office = { name: "Ethernet2", description: "office", enabled: true };
+      await cli.apply("service put @ --adopt", resource("Interface", `${name}-office`, name, office));
+    }
     const text = await review([DRAIN, MTU, { revert: "drain" }]);
     expect(text.match(/^Warning.*/gmu)).toEqual([
-      "Warning: r1, r2: interface Ethernet2 is shut down from step 1 (drain) until step 3 (revert drain).",
+      "Warning: r1, r2: Ethernet2 is shut down from step 1 (drain) until step 3 (revert drain).",
     ]);
-    expect(text).toContain("until then it overrides service office.");
+    expect(text).toContain("until then it overrides services r1-office, r2-office.");
     expect(text).not.toMatch(/agree|way back|consistent/u);
     expect(await review([DRAIN, MTU, { revert: "drain" }], " --full")).toContain("The way back of step 2 (mtu)");
   });
@@ -207,20 +213,21 @@ describe("a procedure on adopted ports", () => {
   test("warns of what remains, also if the drain has broken that service first", async () => {
     const text = await review([DRAIN, set("Ethernet2", "description", "lab"), { revert: "drain" }]);
     expect(text).toMatch(
-      /^Warning: breaks service office\n {2}r1, r2: overrides .* description "office" of service office\.\n/mu,
+      /^Warning: breaks services r1-office, r2-office\n {2}r1: overrides .* description "office" of service r1-office\.\n/mu,
     );
-    expect(text).not.toMatch(/overrides .* enabled|spec\.enabled/u);
+    expect(text).not.toMatch(/(?:overrides|requires) .* enabled|spec\.enabled/u);
     const lasting = await review([DRAIN]);
-    expect(lasting.match(/^Warning: breaks.*|set spec\.enabled: false/gmu)).toHaveLength(2);
+    expect(lasting).toMatch(/^Warning: breaks services r1-office, r2-office\n[^]*set spec\.enabled: false/mu);
   });
 });
 
 describe("an adopted device with Native documents", () => {
   const TERM = "set firewall family inet filter edge term";
   const RUNNING = `set system syslog host 192.0.2.14 any notice
-set system syslog host 192.0.2.14 explicit-priority
+set system syslog host 192.0.2.14 transport tcp
+set system syslog host 192.0.2.14 log-prefix core
 set interfaces irb unit 60 family inet address 10.60.0.1/24
-${TERM} one from ttl 1\n${TERM} one then count seen\n${TERM} two then accept\n`;
+${TERM} one from protocol-except udp\n${TERM} one then next term\n${TERM} two then accept\n`;
   const folder = join(site.folder, "j1");
   const put = `service put ${folder} --origin net/j1 --prune`;
   const file = join(folder, "devices", "j1.yaml");
@@ -236,6 +243,7 @@ ${TERM} one from ttl 1\n${TERM} one then count seen\n${TERM} two then accept\n`;
     await cli.ok(`discover j1 --out ${folder}`);
     await cli.apply(`${put} --adopt`);
     documents = readFileSync(file, "utf8").split(/^---\n/mu);
+    expect(documents.filter((each) => each.includes("kind: Native"))).toHaveLength(2);
   });
 
   test("a server's new address gets one line, and no advice on removing services", async () => {
@@ -251,7 +259,7 @@ ${TERM} one from ttl 1\n${TERM} one then count seen\n${TERM} two then accept\n`;
   });
 
   test("a deleted filter gets one line", async () => {
-    const text = await review(without("edge"));
+    const text = await review(without("protocol-except"));
     expect(text.match(/existed before/gu), text).toHaveLength(1);
     expect(text).not.toContain("onRemove");
   });

@@ -1,6 +1,7 @@
 /** The services that a procedure leaves broken. Only what remains after its last step is compared with their files. */
 import { groupBy } from "../../../model/grouped.ts";
 import { sortNaturally } from "../../../model/natural-order.ts";
+import { isAtOrBelow } from "../../../model/path.ts";
 import type { AffectedService, PlanSection, ServiceLine } from "../../documents/plan-document.ts";
 import type { Round } from "../../documents/procedure-terms.ts";
 import { foldWarnings } from "../fold-warnings.ts";
@@ -61,8 +62,29 @@ function lastStatuses({ steps }: Round, previews: Previews): ReadonlyMap<string,
 }
 
 function lastingPreviews({ steps }: Round, previews: Previews): readonly StepDocuments[] {
-  const temporary = new Set([...undoingSteps(steps, previews)].flat());
-  return steps.flatMap((step, index) => (temporary.has(index) ? [] : (previewOf(step, previews) ?? [])));
+  const pairs = [...undoingSteps(steps, previews)];
+  return steps.flatMap((step, index) => {
+    const preview = previewOf(step, previews);
+    if (preview === undefined || pairs.flat().includes(index)) return [];
+    const around = pairs.filter(([first, undo]) => first < index && index < undo);
+    const temporary = around.flatMap(([first]) => previewOf(steps[first], previews)?.sections ?? []);
+    const affected = (preview.header.affected ?? []).map((each) => withoutTemporary(each, temporary));
+    return { ...preview, header: { ...preview.header, affected } };
+  });
+}
+
+/** Under a drain, a step's header also has the drain among its reasons, and its edits would put the drain in the file. */
+function withoutTemporary(affected: AffectedService, temporary: readonly PlanSection[]): AffectedService {
+  const because = affected.because.filter(
+    ({ device, path }) =>
+      !temporary.some(
+        ({ name, operations }) => name === device && operations.some((each) => isAtOrBelow(path, each.path)),
+      ),
+  );
+  const mayHaveMore = affected.more !== undefined && temporary.length > 0;
+  if (because.length === affected.because.length && !mayHaveMore) return affected;
+  const { fileEdits: _fileEdits, more: _more, ...rest } = affected;
+  return { ...rest, because };
 }
 
 /** If a drain broke the service first, no lasting step lists it, and the notes of the devices give the reasons. */
