@@ -1,4 +1,5 @@
 /** The one answer to "what has become of this change?". docs/development/life-cycle.md has the table. */
+import { compareNatural } from "../../model/natural-order.ts";
 import { commonWindow } from "../approval/approval-window.ts";
 import { reasonsLine } from "../review/reason.ts";
 import { namesText } from "../text/value-text.ts";
@@ -124,7 +125,7 @@ function settledStatus({ devices }: Remainder): ChangeStatus {
 }
 
 function namesOf(devices: Remainder["devices"]): readonly string[] {
-  return devices.map(({ name }) => name);
+  return devices.map(({ name }) => name).sort(compareNatural);
 }
 
 function failureOf({ state, reason, facts, approvals }: ChangePlan): string {

@@ -134,7 +134,7 @@ test.concurrent("cases 158, 159: a plan overtaken by another says so, unless it 
   await site.apply(first);
 
   const { out } = await tenure("plan", "show", doomed.plan);
-  expect(out).toContain(`The plan is stale and will be refused: plan ${first.plan} changed c1`);
+  expect(out).toContain(`Since planning: plan ${first.plan} changed c1`);
   expect(out).not.toContain("plan approve");
   expect((await tenure("plan", "list")).out).toMatch(new RegExp(`${doomed.plan} +waiting \\(stale\\)`, "u"));
   const refused = await approve(doomed);
