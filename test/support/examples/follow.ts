@@ -113,7 +113,7 @@ class Plans {
   resolved(command: string): string {
     return withDigest(command)
       .replace(/\b(?:PLAN|p-[a-z0-9]{8})\b/gu, (id) => this.#ids.get(id) ?? this.#latest)
-      .replace(/(?<=(p-[a-z0-9]{8}) .*) --digest \w+/gu, (_, id) => this.#digestOption(id));
+      .replace(/(?<=(p-[a-z0-9]{8}).*) --digest \w+/gu, (_, id) => this.#digestOption(id));
   }
 
   #digestOption(id: string): string {
