@@ -304,7 +304,7 @@ export const AREAS: readonly Area[] = [
     ],
     tests: [
       ...tests("pipeline", "credentials device-test export inventory literal-secrets next-credentials running-history"),
-      ...tests("pipeline", "equal-devices"),
+      ...tests("pipeline", "equal-devices planning-windows"),
       ...tests("peers", "vault"),
       ...tests("integration/activities", "contact-device rotate-key running-versions unchanged-devices"),
       ...tests("integration/api", "api-devices"),

@@ -7,7 +7,7 @@ import { route } from "../http/route.ts";
 export function addHostRoutes(app: FastifyInstance, context: RequestContext): void {
   route(app, "GET /v1/hosts", () => exportedGoals(context.store));
   route(app, "POST /v1/hosts/:host/goals", ({ params, body, actor }) =>
-    submitHostGoal(context, params.host, body.goal, actor),
+    submitHostGoal(context, params.host, body, actor),
   );
   route(app, "GET /v1/hosts/:host/goal", ({ params }) => exportedGoalText(context.store, params.host));
 }

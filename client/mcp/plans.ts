@@ -1,7 +1,7 @@
 /** Proposing a change, and a plan as an agent sees it. */
 import type { McpServer } from "@modelcontextprotocol/server";
 import { z } from "zod";
-import type { AgentPlanRequest } from "../../contract/api/changes/requests.ts";
+import { type AgentPlanRequest, windowShape } from "../../contract/api/changes/requests.ts";
 import type { ApiClient } from "../../contract/api/client.ts";
 import type { PageQuery } from "../../contract/api/common.ts";
 import type { PlanDetail, PlanSummary } from "../../contract/api/plans/views.ts";
@@ -50,6 +50,7 @@ export function addProposeTool(server: McpServer, api: ApiClient): void {
         .enum(["all-or-nothing", "per-device"])
         .optional()
         .describe("The default is all-or-nothing, which needs every device to be reachable."),
+      ...windowShape,
     }),
     run: async (input) => {
       const body = { ...input, change: requestedChange(input.change) };

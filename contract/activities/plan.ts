@@ -145,6 +145,7 @@ export interface PlanControl {
     readonly host: string;
     readonly goal: string;
     readonly follows?: string | undefined;
+    readonly window?: PlanOptions["window"];
   }): Promise<StoredPlan>;
   /** Lets the host fetch the goal file of an approved plan. Needs the lock `host/NAME`. */
   exportHostGoal(request: { readonly plan: string }): Promise<ExportVerdict>;

@@ -38,6 +38,14 @@ const put = (document) => propose({ kind: "put", documents: JSON.stringify(docum
 const revision = async () => (await site.api.get("/health")).revision;
 const cli = async (...words) => (await runInProcess(words, { TENURE_HOME: site.folder, TENURE_ACTOR: "ben" })).out;
 
+test("a proposal can ask for a window", async () => {
+  const change = { kind: "put", documents: "{kind: pool, name: later, range: {from: 21, to: 29}}" };
+  const { data } = await propose(change, { at: "+2h", until: "+3h" });
+  const { at, until } = (await site.plan(data.plan)).requestedWindow;
+  expect(Math.round((Date.parse(until) - Date.parse(at)) / 60_000)).toBe(60);
+  await cli("plan", "withdraw", data.plan);
+});
+
 test("a proposal waits for a person, and is marked wherever it appears", async () => {
   const documents = mtuService({ name: "jumbo", definition: "mtu", mtu: 9000, targets: ["a1"] });
   const { data } = await propose({ kind: "put", documents });

@@ -1,5 +1,7 @@
 /** What a webhook and a chat are told about changes. The chat has the settings of the guide. */
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
 import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
@@ -8,11 +10,18 @@ import { eventually } from "../support/eventually.ts";
 import { startReceiver } from "../support/identity/webhook-receiver.ts";
 import { LOGIN, interfaceXml, mtuPath, mtuService, startSite } from "../support/pipeline-site.ts";
 import { CONFIRM, UNDRAIN, drain, mtu, procedureLab } from "../support/procedure-lab.ts";
+import { runInProcess } from "../support/run-cli.ts";
 
 const GUIDE = readFileSync(new URL("../../docs/guides/api-and-agents.md", import.meta.url), "utf8");
 const RECIPE = parse(/## Get notifications in a chat.*?```yaml\n(.*?)```/su.exec(GUIDE)[1]);
 const FORMATS = ["slack", "mattermost", "teams"];
 const SATURDAY = { at: "+96h", until: "+98h", carry: true };
+const POLICY = {
+  kind: "approval-policy",
+  name: "team",
+  author: "may-approve",
+  rules: [{ devices: ["core"], approvals: 2 }],
+};
 let site, cli, json;
 const chats = {};
 
@@ -21,7 +30,11 @@ beforeAll(async () => {
   for (const format of FORMATS) chats[format] = await startReceiver({ needsSignature: false });
   const [recipe] = RECIPE.webhooks;
   const inChats = FORMATS.map((format) => ({ ...recipe, name: format, format, url: chats[format].settings.url }));
-  site = await startSite({ skipsPauses: true, config: { ...RECIPE, webhooks: [json.settings, ...inChats] } });
+  const policy = join(mkdtempSync(join(tmpdir(), "tenure-notifications-")), "policy.yaml");
+  writeFileSync(policy, JSON.stringify(POLICY));
+  const config = { ...RECIPE, approval: { policy }, webhooks: [json.settings, ...inChats] };
+  site = await startSite({ skipsPauses: true, config });
+  site.atEnd(async () => rmSync(dirname(policy), { recursive: true }));
   for (const receiver of [json, ...Object.values(chats)]) site.atEnd(receiver.stop);
   cli = commandLine(site);
 });
@@ -83,6 +96,19 @@ test("a plan with carried approvals asks nobody, until the change is no longer t
   expect(await inChat("mattermost", third)).toEqual([{ text: again.text }]);
 });
 
+test("a chat is asked once for a change that is planned again between its two approvals", async () => {
+  const { plan } = await jumbo(["core"]);
+  const other = await cli.plan("set core /system/contact noc");
+  const approveAs = ({ plan: id, digest }, actor) =>
+    runInProcess(["approve", id, "--digest", digest], { TENURE_HOME: site.folder, TENURE_ACTOR: actor });
+  await approveAs(plan, "reviewer1");
+  for (const actor of ["reviewer1", "reviewer2"]) await approveAs(other, actor);
+  const { data } = await event(plan, "plan.waiting", 1);
+  expect((await approveAs(plan, "reviewer2")).code).toBe(0);
+  const [applied] = await inChat("mattermost", data);
+  expect(applied.text).toContain("change is applied: Jumbo frames, core, CHG-1");
+});
+
 test("a device that was down catches up without a request", async () => {
   const down = ([, device]) => device.setNetwork("unreachable");
   const { devices, plan } = await jumbo(["c1", "c2"], { policy: "per-device" }, down);
@@ -94,6 +120,7 @@ test("a device that was down catches up without a request", async () => {
   await cli.tenure("drift c2");
   await event(plan, "plan.applied", 1);
   expect(typesOf(plan)).toEqual(["plan.waiting", "plan.failed", "plan.applied", "plan.applied"]);
+  expect(eventsOf(plan)[2].text).toContain("change has reached another device: Jumbo frames, c2, CHG-1");
   const [, , applied] = await inChat("mattermost", plan, 3);
   expect(applied.text).toContain("change is applied: Jumbo frames, c1, c2, CHG-1");
   expect(bodies(chats.mattermost).filter((each) => each.text.includes("applied: Jumbo frames, c2"))).toEqual([]);

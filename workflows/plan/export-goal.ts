@@ -10,8 +10,8 @@ import { withLocks } from "../with-locks.ts";
 type HostSource = Extract<PlanSource, { readonly kind: "host" }>;
 
 export async function makeHostPlan(run: PlanRun, { host, goal }: HostSource): Promise<MadePlan> {
-  const { plan, actor } = run.input;
-  const stored = await graph.storeHostPlan({ plan, actor, host, goal, follows: run.input.follows?.plan });
+  const { plan, actor, options, follows } = run.input;
+  const stored = await graph.storeHostPlan({ plan, actor, host, goal, follows: follows?.plan, window: options.window });
   run.stored = stored;
   run.approvals = stored.approvals;
   return { stored, devices: [], unreachable: [], body: undefined, keys: [] };

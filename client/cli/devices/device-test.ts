@@ -8,13 +8,15 @@ import { CliError, usageError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
 import { followPlan } from "../plans/follow-plan.ts";
 import { presentPlan } from "../plans/new-plan.ts";
+import { type WindowFlags, windowFlags } from "../plans/plan-options.ts";
 import { type Session, reportError } from "../session.ts";
 import { type CliRun, type CommandCall, addCommand, argument, option } from "../command.ts";
 import { waitForPlan } from "../wait.ts";
-import { coverageText, groupText, selectTests } from "./test-selection.ts";
+import { groupText, readCoverageText, selectTests } from "./test-selection.ts";
 
 interface TestFlags
-  extends Partial<Record<"path" | "value" | "port" | "skip" | "comment" | "plan" | "record", string>> {
+  extends WindowFlags,
+    Partial<Record<"path" | "value" | "port" | "skip" | "comment" | "plan" | "record", string>> {
   readonly timer?: number;
   readonly apply?: true;
 }
@@ -26,7 +28,7 @@ export function addDeviceTest(device: Command, cli: CliRun): void {
       "Plan a test of commit, rollback, confirm and save on a lab device. It changes one leaf or a spare port, and restores it. With a selector, it tests one device of each model and release that no test covers yet.",
     examples: [
       "tenure device test r1 --apply",
-      "tenure device test role=access",
+      "tenure device test role=access --at 'sat 22:00'",
       "tenure device test r1 --path '/interfaces/interface[name=eth1]/description' --timer 20",
       "tenure device test sw1 --port Gi1/0/8 --apply --record sw1-recording.json",
       "tenure device test r1 --plan p-abcdefgh --record r1-recording.json",
@@ -41,6 +43,7 @@ export function addDeviceTest(device: Command, cli: CliRun): void {
       option("--skip <tickets>", "with --port: tickets to leave out, separated by commas"),
       option("--timer <seconds>", `the rollback timer (default: ${TIMER_SECONDS.usual})`).argParser(timerSeconds),
       option("--comment <text>", "reason for the test, shown in the plan"),
+      ...windowFlags(),
       option("--apply", "show the plan, then ask for approval").conflicts("json"),
       option("--plan <plan>", "wait for this test plan and print its result").conflicts([
         "path",
@@ -49,6 +52,8 @@ export function addDeviceTest(device: Command, cli: CliRun): void {
         "skip",
         "timer",
         "comment",
+        "at",
+        "until",
         "apply",
       ]),
       option("--record <file>", "with --apply or --plan: write a redacted recording or shell transcript"),
@@ -95,8 +100,8 @@ async function testDevice(session: Session, name: string, options: TestFlags): P
   }
   if (record !== undefined && apply !== true)
     throw usageError(`--record needs --apply, or after the test: tenure device test ${name} --plan PLAN --record FILE`);
+  const coverage = session.form === "text" ? await readCoverageText(session, name) : undefined;
   const plan = await planTest(session, name, options);
-  const coverage = coverageText(name, await session.api.call("GET /v1/device-tests", { query: {} }));
   if (coverage !== undefined) session.remark(coverage);
   const code = await presentPlan(session, plan, options);
   return recorded(session, { plan: plan.plan, file: record }, code);
@@ -107,8 +112,8 @@ async function planTest(
   name: string,
   options: TestFlags,
 ): Promise<PlanDetail & { readonly submission: string }> {
-  const { path, value, port, skip, timer, comment } = options;
-  const body = { path, value, port, skip: skip?.split(","), timerSeconds: timer, comment };
+  const { path, value, port, skip, timer, comment, at, until } = options;
+  const body = { path, value, port, skip: skip?.split(","), timerSeconds: timer, comment, at, until };
   const { submission } = await session.api.call("POST /v1/devices/:device/test", { params: { device: name }, body });
   return { submission, ...(await waitForPlan(session, submission)) };
 }

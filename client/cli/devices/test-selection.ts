@@ -30,7 +30,8 @@ export function groupText({ state, devices, device, model, release }: TestGroup)
 }
 
 /** What a test of this device adds to those that have passed. Undefined if it concerns only the device. */
-export function coverageText(name: string, groups: readonly TestGroup[]): string | undefined {
+export async function readCoverageText(session: Session, name: string): Promise<string | undefined> {
+  const groups = await session.api.call("GET /v1/device-tests", { query: {} });
   const group = groups.find(({ devices }) => devices.includes(name));
   if (group?.state === "covered")
     return group.device === name ? undefined : `${name} is already covered by the test of ${group.device}.`;

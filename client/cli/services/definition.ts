@@ -3,6 +3,8 @@ import { ExitCode } from "../exit-code.ts";
 import { table } from "../output/table.ts";
 import { type AtRevisionOptions, type CliRun, addCommand, argument, atRevision, option } from "../command.ts";
 import { followChange } from "../changes/change.ts";
+import { type WindowFlags, windowFlags } from "../plans/plan-options.ts";
+import { usageError } from "../../cli-error.ts";
 import type { DefinitionView } from "../../../contract/api/services/views.ts";
 import { KIND_WORDS, isRestriction, documentLabel } from "../../../plan/review/services/document-label.ts";
 import { counted } from "../../../plan/text/value-text.ts";
@@ -14,7 +16,7 @@ interface ShowOptions extends AtRevisionOptions {
 
 export function addDefinition(program: Command, cli: CliRun): void {
   const definition = program.command("definition").description("List, show and remove service definitions");
-  addCommand(definition, cli, {
+  addCommand<WindowFlags>(definition, cli, {
     usage: "remove <name>",
     summary:
       "Remove an unused definition, vendor document or pool, or plan the removal of a compliance rule or calendar. No device changes; a rollback restores it.",
@@ -23,11 +25,15 @@ export function addDefinition(program: Command, cli: CliRun): void {
       "tenure definition remove pool.vlans",
       "tenure definition remove compliance.ntp",
     ],
-    run: async ({ session, args }) => {
+    options: windowFlags(),
+    run: async ({ session, args, options: { at, until } }) => {
       const name = argument(args, 0);
+      const mode = isRestriction(name) ? "plan" : "record";
+      if (mode === "record" && (at ?? until) !== undefined)
+        throw usageError(`--at and --until need a compliance rule or a calendar; ${name} is removed without a plan`);
       const started = await session.api.call("POST /v1/definitions/:definition/removal", {
         params: { definition: name },
-        body: { mode: isRestriction(name) ? "plan" : "record" },
+        body: { mode, at, until },
       });
       return followChange(session, started, { wait: true });
     },

@@ -7,18 +7,21 @@ import { waitForPlan } from "../wait.ts";
 import { timeText } from "../output/value-text.ts";
 import { printDocument } from "../output/terminal-text.ts";
 import { presentPlan } from "../plans/new-plan.ts";
+import { type WindowFlags, windowFlags } from "../plans/plan-options.ts";
 import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 /** The `site` commands that need a server. */
 export function addExported(site: Command, cli: CliRun): void {
-  addCommand(site, cli, {
+  addCommand<WindowFlags>(site, cli, {
     usage: "put <host> <file>",
     summary: "Plan a new goal file for a host. FILE - is standard input.",
-    examples: ["tenure site put studio studio.json"],
-    run: async ({ session, args }) => {
+    examples: ["tenure site put studio studio.json", "tenure site put studio studio.json --at 'sat 22:00'"],
+    options: windowFlags(),
+    run: async ({ session, args, options: { at, until } }) => {
       const { text: goal } = await readTextFile(argument(args, 1), INPUT_LIMITS.load);
       const params = { host: argument(args, 0) };
-      const { submission } = await session.api.call("POST /v1/hosts/:host/goals", { params, body: { goal } });
+      const body = { goal, at, until };
+      const { submission } = await session.api.call("POST /v1/hosts/:host/goals", { params, body });
       const plan = await waitForPlan(session, submission);
       return presentPlan(session, { submission, ...plan }, {});
     },

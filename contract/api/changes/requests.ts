@@ -137,5 +137,6 @@ export const agentPlanRequest = z.strictObject({
   ]),
   comment: permissionsShape.comment,
   policy: changeOptionsShape.policy,
+  ...windowShape,
 });
 export type AgentPlanRequest = Output<typeof agentPlanRequest>;

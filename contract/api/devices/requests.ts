@@ -4,7 +4,7 @@ import { TIMER_SECONDS } from "../../../plan/device-test/terms.ts";
 import { writeRules } from "../../../plan/device/profile/write-rules.ts";
 import { MONITORED_KINDS } from "../../../plan/documents/monitored-kinds.ts";
 import { SITE_NAME, SITE_NAME_FORM } from "../../temporal/task-queue.ts";
-import { credentials, permissionsShape } from "../changes/requests.ts";
+import { credentials, permissionsShape, windowShape } from "../changes/requests.ts";
 import { deviceSelection, durationField, strings } from "../common.ts";
 import { INVENTORY_BATCH } from "../protocol.ts";
 import type { Input, Output } from "../schema.ts";
@@ -231,6 +231,7 @@ export const deviceTestRequest = z.strictObject({
   timerSeconds: z.int().min(TIMER_SECONDS.least).max(TIMER_SECONDS.most).default(TIMER_SECONDS.usual),
   title: permissionsShape.title,
   comment: permissionsShape.comment,
+  ...windowShape,
 });
 export type DeviceTestRequest = Output<typeof deviceTestRequest> & PlanReader;
 

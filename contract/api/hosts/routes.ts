@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { windowShape } from "../changes/requests.ts";
 import { startedSubmission } from "../common.ts";
 import type { RouteTable } from "../route.ts";
 import { hostView } from "./views.ts";
@@ -8,7 +9,7 @@ export const hostRoutes = {
   "POST /v1/hosts/:host/goals": {
     role: "operator",
     summary: "Plan a new goal file for a host",
-    body: z.strictObject({ goal: z.string() }),
+    body: z.strictObject({ goal: z.string(), ...windowShape }),
     status: 202,
     reply: startedSubmission,
   },

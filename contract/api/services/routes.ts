@@ -127,7 +127,7 @@ export const serviceRoutes = {
   "POST /v1/definitions/:definition/removal": {
     role: "operator",
     summary: "Remove an unused definition, vendor document or pool, or a compliance rule",
-    body: changeOptions.pick({ mode: true, title: true, comment: true }),
+    body: changeOptions.pick({ mode: true, title: true, comment: true, at: true, until: true }),
     status: 202,
     reply: startedSubmission,
   },

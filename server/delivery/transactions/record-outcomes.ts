@@ -7,7 +7,7 @@ import { syncAfterPlan } from "./sync-after-plan.ts";
 import { entriesFor, sharedDocument } from "../../../graph/documents/shared-documents.ts";
 import { recordReach } from "../../inventory/devices/reach.ts";
 import { inGroups } from "../../base/in-groups.ts";
-import { recordCliTest } from "../plans/planning/cli-refusals.ts";
+import { recordTestResult } from "../plans/planning/cli-refusals.ts";
 import { FailureType } from "../../../contract/failure.ts";
 import { suspensionOf } from "../../inventory/credentials/suspended-credentials.ts";
 
@@ -36,7 +36,7 @@ export async function recordOutcomes(
         : `${transaction}/${device}/${outcome.kind}/${String(outcome.warnings?.length ?? 0)}`;
     await store.recordOutcome({ plan, transaction, device, outcome, key });
     const section = entriesFor(stored.sections, [device])[0]?.section;
-    if (outcome.test !== undefined && section !== undefined) await recordCliTest(store, section, outcome.test);
+    if (outcome.test !== undefined && section !== undefined) await recordTestResult(store, section, outcome.test);
     // A device test repeats an outcome after its locks are released. Its transactions have recorded the condition.
     if (outcome.test !== undefined) return;
     const sync = await syncAfterPlan(context, {

@@ -12,11 +12,11 @@ import type { RequestContext } from "../../inventory/request-context.ts";
 
 export function submitAgentPlan(
   context: RequestContext,
-  { change, comment, policy }: AgentPlanRequest,
+  { change, comment, policy, at, until }: AgentPlanRequest,
   actor: string,
   agent = "unnamed",
 ): Promise<StartedSubmission> {
-  const options: ChangeRequest["change"] = { mode: "plan", comment, policy, agent };
+  const options: ChangeRequest["change"] = { mode: "plan", comment, policy, at, until, agent };
   switch (change.kind) {
     case "put": {
       refuseReferences(change.documents);

@@ -58,10 +58,11 @@ export function planAnnouncement(entry: AuditEntry, news: PlanNews | undefined):
 }
 
 /** False if the reader of a chat has nothing to do or to learn: Tenure goes on by itself, or another event says it. */
-export function isForPeople(type: WebhookEvent["type"], { state, status, part }: PlanNews): boolean {
+export function isForPeople(type: WebhookEvent["type"], news: PlanNews): boolean {
+  const { state, status, part, cause, isStillCollecting } = news;
   switch (type) {
     case "plan.waiting":
-      return state === PlanState.waiting;
+      return state === PlanState.waiting && (cause !== undefined || !isStillCollecting);
     case "plan.applied":
       return part === undefined;
     case "plan.spoiled":
@@ -90,10 +91,16 @@ function sentenceOf(type: WebhookEventType, news: PlanNews): string {
   const person = requestedBy ?? author;
   const named = devices.length > NAMED_IN_TEXT ? [counted(devices.length, "device")] : devices;
   const change = [title, ...named, comment].filter(Boolean).join(", ");
-  if (type === "plan.applied") return `${person}'s change is applied: ${change}`;
+  if (type === "plan.applied") return `${appliedText(person, news)}: ${change}`;
   if (type.startsWith("procedure.")) return `${person}'s procedure ${cause ?? ""}: ${change}`;
   const opening = type === "plan.waiting" ? `${person} asks for approval` : `${person}'s change ${verdictOf(news)}`;
   return cause === undefined ? `${opening}: ${change}` : `${opening}: ${change}. Cause: ${cause}`;
+}
+
+/** One step or one late device is not the whole change. */
+function appliedText(person: string, { part }: PlanNews): string {
+  if (part === "step") return `A step of ${person}'s procedure is applied`;
+  return part === "late" ? `${person}'s change has reached another device` : `${person}'s change is applied`;
 }
 
 /** After a failure, the status says whether somebody must act. */

@@ -4,8 +4,10 @@ import { shownTitle } from "../../../contract/attribution.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import type { PlanView } from "../../../graph/plans/plan-view.ts";
+import { givenApprovals } from "../../../graph/reads/plan-reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { groupBy } from "../../../model/grouped.ts";
+import { stillNeeded } from "../../../plan/approval/approvals.ts";
 import { type StatusName, statusOf } from "../../../plan/lifecycle/status.ts";
 import { compareNames } from "../../../plan/review/device-ranges.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
@@ -35,6 +37,8 @@ export interface PlanNews extends Texts {
   /** `step`: of a procedure. `late`: for a device that was down. */
   readonly part?: "step" | "late" | undefined;
   readonly expectsApprovals: boolean;
+  /** It replaces a plan that was still collecting approvals, so the approvers have been asked. */
+  readonly isStillCollecting: boolean;
 }
 
 /** Tenure gives such a plan the approvals of an earlier plan, of its procedure or of the reviews, if they cover it. */
@@ -73,7 +77,15 @@ async function newsOf(context: RequestContext, view: PlanView, entry: AuditEntry
     devices: own.devices,
     part: partOf(plan),
     expectsApprovals: expectsApprovals(plan, own),
+    isStillCollecting: await followsUnapproved(store, plan),
   };
+}
+
+async function followsUnapproved(store: GraphStore, { isAutomatic, follows }: PlanRecord): Promise<boolean> {
+  const earlier = isAutomatic && follows !== undefined ? (await store.plan(follows))?.plan : undefined;
+  if (earlier?.approval === undefined) return false;
+  const given = givenApprovals(await store.approvals(earlier.plan));
+  return stillNeeded(earlier.approval, given).approvals > 0;
 }
 
 function partOf({ step, lateDevice }: PlanRecord): PlanNews["part"] {

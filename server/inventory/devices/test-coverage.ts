@@ -10,7 +10,6 @@ import { unlessPruned } from "../../base/stored/stored-plan.ts";
 import { runningState } from "../running/versions.ts";
 import { recordCondition } from "./record-condition.ts";
 
-/** The condition that a test leaves on its device. Its reason is the commit class. */
 const TESTED = "Tested";
 
 export interface Platform {
@@ -37,17 +36,18 @@ export async function recordTest(store: GraphStore, id: string, commitClass: str
   const status = passed ? "true" : "false";
   const message = `the latest device test ${passed ? "passed" : "failed"}, with commit class ${commitClass}`;
   const device = await store.device(id);
-  const platform = device && (await platformOf(store, device, commitClass));
+  if (device === undefined) return;
+  const platform = await platformOf(store, device, commitClass);
   if (platform !== undefined) {
     const unsaid = { path: undefined, revision: undefined, observation: undefined };
     await store.recordCondition({ subject: testsOf(platform), type: id, status, reason: TESTED, message, ...unsaid });
   }
-  await recordCondition(store, { id, type: TESTED, status, reason: commitClass, message });
+  await recordCondition(store, { id, type: ownTest(device), status, reason: commitClass, message });
 }
 
 /** Only a session shows the present commit class. Without it, a device's own passed test of any class counts. */
 export async function coverageOf(store: GraphStore, device: DeviceRecord, commitClass?: string): Promise<Coverage> {
-  const own = await store.condition({ kind: "device", id: device.id }, TESTED);
+  const own = await store.condition({ kind: "device", id: device.id }, ownTest(device));
   if (own?.status === "false") return { kind: "failed" };
   // A test with a rollback timer also covers a write without one.
   if (own?.status === "true" && [undefined, "direct", own.reason].includes(commitClass))
@@ -60,6 +60,11 @@ export async function coverageOf(store: GraphStore, device: DeviceRecord, commit
 /** Untested devices have the same key if one test would cover them all. */
 export function equalsKey({ id }: DeviceRecord, coverage: Coverage): string {
   return coverage.kind === "untested" && coverage.platform ? platformKey(coverage.platform) : id;
+}
+
+/** The condition that a test leaves on its device; its reason is the commit class. It holds for one protocol. */
+function ownTest({ provider }: DeviceRecord): string {
+  return provider === "cli" ? TESTED : `${TESTED}/${provider}`;
 }
 
 async function platformOf(

@@ -16,6 +16,7 @@ import { RefusedError } from "../../base/refused-error.ts";
 import type { StartedSubmission } from "../../../contract/api/common.ts";
 import { hostName } from "../../../hosts/input-forms.ts";
 import { parseHostGoal } from "../../../hosts/parse-host-goal.ts";
+import { type TypedWindow, readWindow } from "../../delivery/changes/read-window.ts";
 import { startPlan } from "../../delivery/plans/start-plan.ts";
 import { readInput } from "../../base/read-input.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
@@ -26,7 +27,7 @@ import { planForWorkflow } from "../../delivery/plans/plan-for-workflow.ts";
 export async function submitHostGoal(
   context: RequestContext,
   name: string,
-  goal: string,
+  { goal, ...times }: TypedWindow & { readonly goal: string },
   actor: string,
 ): Promise<StartedSubmission> {
   const host = readInput(hostName, name, "path");
@@ -35,10 +36,11 @@ export async function submitHostGoal(
     const message = `cannot compile a goal file for host ${host}; nothing was written`;
     throw new RequestError(400, { code: "Refused", message, diagnostics: parsed.diagnostics });
   }
+  const window = readWindow(times, context.timeZone);
   return startPlan(context, {
     actor,
     source: { kind: "host", host, goal: await context.store.documents.put(goal), devices: [] },
-    options: { policy: "all-or-nothing", includeDrift: "leave", unrelated: "refuse" },
+    options: { policy: "all-or-nothing", includeDrift: "leave", unrelated: "refuse", window },
   });
 }
 
@@ -54,7 +56,7 @@ export function hostGoalSteps(context: ServerContext): Pick<GraphActivities, "st
     });
   };
   return {
-    async storeHostPlan({ plan, actor, host, goal, follows }) {
+    async storeHostPlan({ plan, actor, host, goal, follows, window }) {
       const present = await store.plan(plan);
       if (present !== undefined) return planForWorkflow(context, present.plan, { unreachable: 0 });
       const exported = (await exportedGoal(store, host))?.digest;
@@ -65,6 +67,7 @@ export function hostGoalSteps(context: ServerContext): Pick<GraphActivities, "st
       const header = planHeader({
         ...{ direction, policy, allowUnrelated: false, includeDrift: false, approval, sections: {} },
         ...{ proposal: goal, changes },
+        ...(window === undefined ? {} : { window }),
         scope: { kind: "host", host, ...(exported === undefined ? {} : { exported }) },
       });
       const record: PlanRecord = {

@@ -10,7 +10,7 @@ import { supersededText } from "../../commits/superseded.ts";
 import type { Caller } from "../../../base/identity/caller.ts";
 import { requireCredentialsRight } from "../../../base/identity/restricted-fields.ts";
 import type { RequestContext } from "../../../inventory/request-context.ts";
-import { badRequest, conflict } from "../../../base/request-error.ts";
+import { conflict } from "../../../base/request-error.ts";
 import { findPlan } from "../find-plan.ts";
 import { readHeader, readSection } from "../../../base/stored/plan-document.ts";
 import { planScope } from "../../../base/stored/plan-scope.ts";
@@ -30,7 +30,7 @@ import { startLatePlan } from "./late-plan.ts";
 import { stepRefusal } from "../../procedures/continue-procedure.ts";
 import { followProcedure } from "../../procedures/start-procedure.ts";
 import { type Refusal, refusal } from "../decisions/refusal.ts";
-import { nextOccurrence } from "../../changes/read-window.ts";
+import { nextOccurrence, readWindow } from "../../changes/read-window.ts";
 
 /** Paths travel in workflow payloads. */
 const MAX_PATHS = 200;
@@ -49,16 +49,20 @@ export async function refreshPlan(
   const corrected = asShown === true ? await storeShownEdit(store, view) : undefined;
   const { digest } = view.plan;
   const follows = { kind: "refresh", plan } as const;
-  const { scope, proposal, policy } = await readHeader(store, digest);
+  const { scope, proposal, policy, window: requested } = await readHeader(store, digest);
+  const window = requested && nextOccurrence(requested, context.timeZone);
   if (scope.kind === "host" && proposal !== undefined) {
-    if ((permissions.at ?? permissions.until) !== undefined)
-      throw badRequest("the goal file of a host has no window; give --at with the approval");
     const source = { kind: "host", host: scope.host, goal: proposal, devices: [] } as const;
     return startPlan(context, {
       actor,
       follows,
       source,
-      options: { policy, includeDrift: "leave", unrelated: "refuse" },
+      options: {
+        policy,
+        includeDrift: "leave",
+        unrelated: "refuse",
+        window: readWindow(permissions, context.timeZone, window),
+      },
     });
   }
   const contents = await planContents(store, view.plan);
@@ -70,7 +74,6 @@ export async function refreshPlan(
       : { ...contents.options.rollout, ...permissions.rollout };
   // The format depends on the CLI that asks now.
   const { earlyFormat } = permissions;
-  const window = contents.options.window && nextOccurrence(contents.options.window, context.timeZone);
   const options = {
     ...contents.options,
     ...permissionsOf({ ...contents.options, ...permissions, rollout, earlyFormat, window }, context.timeZone),

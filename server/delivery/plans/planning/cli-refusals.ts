@@ -18,7 +18,7 @@ import { type CliWrite, missingTests } from "./missing-tests.ts";
 const PROVIDER = "cli";
 
 /** Only a CLI device needs a test, but the result of any device is kept. */
-export async function recordCliTest(store: GraphStore, section: string, { passed }: TestReport): Promise<void> {
+export async function recordTestResult(store: GraphStore, section: string, { passed }: TestReport): Promise<void> {
   const { device, write } = await storedSection(store, section);
   if (write !== undefined) await recordTest(store, device, write.commitClass, passed);
 }
