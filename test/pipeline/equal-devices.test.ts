@@ -41,7 +41,6 @@ test("the refusal of a first change prints the command that tests one switch of 
   await cli.apply(`service put ${site.folder}/services --adopt`);
   const service = linesService("more-ntp", ["a1", "a2", "a3"], [{ lines: LINE }]);
   const { text } = await cli.tenure("service put @", service);
-  console.log(text);
   expect(text).toContain("a1, a2: no A-48 with release 15.2(4)E10 and commit class direct has passed a device test");
   const [, command] = /Run: tenure (.*)/u.exec(text);
   expect(command).toBe("device test a1 a3");
@@ -81,7 +80,6 @@ test("a selector tests one ready device of each group that is not covered, and s
   await added("c4", "D");
   await cli.ok("device pause c1");
   const { text } = await cli.tenure("device test c*");
-  console.log(text);
   expect(text).toContain("c1..c3 (C, 15.2(4)E10): testing c2, which covers the others.");
 
   const { plans } = await cli.plan("device test c*");

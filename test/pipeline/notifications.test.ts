@@ -76,7 +76,6 @@ test("a request names its author, title, devices and ticket, and a failure names
   await devices[2].setNetwork("unreachable");
   await approve(plan);
   const { text, data } = await event(plan, "plan.failed");
-  console.log(text);
   expect(text).toMatch(/change needs attention: Jumbo frames, 4 devices, CHG-1\. Cause: a3: .*connect/u);
   expect(data).toMatchObject({ state: "aborted", status: "needs-attention", cause: expect.stringMatching(/^a3: /u) });
 });
@@ -89,7 +88,6 @@ test("a plan with carried approvals asks nobody, until the change is no longer t
   await cli.apply(`set b ${mtuPath()} 1400`);
   const third = await successor(second, "waiting");
   const again = await event(plan, "plan.waiting", 1);
-  console.log(again.text);
   expect(again.data).toMatchObject({ plan: third.plan, digest: third.digest, status: "needs-approval" });
   expect(again.text).toMatch(/asks for approval: Jumbo frames, b, CHG-1\. Cause: .*do not carry over/u);
   expect(typesOf(plan)).toEqual(["plan.waiting", "plan.spoiled", "plan.waiting"]);
@@ -114,7 +112,6 @@ test("a device that was down catches up without a request", async () => {
   const { devices, plan } = await jumbo(["c1", "c2"], { policy: "per-device" }, down);
   await approve(plan, { carry: true });
   const { text } = await event(plan, "plan.failed");
-  console.log(text);
   expect(text).toMatch(/is pending, and Tenure keeps trying: Jumbo frames, c1, c2, CHG-1\. Cause: c2: /u);
   await devices[1].setNetwork("reachable");
   await cli.tenure("drift c2");
@@ -135,8 +132,7 @@ test("a device that returns with another value asks for approval", async () => {
   await devices[1].setNetwork("reachable");
   await cli.tenure("drift d2");
   const late = await successor(plan, "waiting");
-  const { text, data } = await event(plan, "plan.waiting", 1);
-  console.log(text);
+  const { data } = await event(plan, "plan.waiting", 1);
   expect(data).toMatchObject({ plan: late.plan, devices: "d2", title: "Jumbo frames" });
 });
 
@@ -145,7 +141,7 @@ test("of a procedure's steps, only one that its approvals do not cover asks", as
   const paused = await procedureLab(site).untilPause({ steps: [drain("e"), CONFIRM, mtu("e"), UNDRAIN] });
   device.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
   await site.api.post(`/plans/${paused.plan}/continue`, {});
-  console.log((await event(paused, "plan.waiting", 1)).text);
+  expect((await event(paused, "plan.waiting", 1)).text).toMatch(/Cause: .* do not cover this step: e: /u);
   const asked = eventsOf(paused).filter(({ type }) => type === "plan.waiting");
   expect(asked.map(({ data }) => data.plan)).toEqual([paused.plan, `${paused.plan}-2`]);
 });
@@ -189,7 +185,7 @@ test("each chat tool gets its own payload, in which a title is only text", async
   expect(bodies(chats.slack).map(({ text }) => text)).toContain("Test event from Tenure.");
 });
 
-test("a secret reaches no receiver, neither in a title nor in the reply of a device", async () => {
+test("a secret reaches no receiver, in a title or in the reply of a device", async () => {
   const shell = await ShellSimulator.start({ platform: "ios", config: "hostname sw\n", user: LOGIN });
   site.atEnd(() => shell.stop());
   const login = { username: LOGIN.name, password: LOGIN.password };
@@ -198,7 +194,6 @@ test("a secret reaches no receiver, neither in a title nor in the reply of a dev
   const plan = await cli.plan("load sw @", "snmp-server community hidden-word ro");
   await approve(plan);
   const { text } = await event(plan, "plan.failed");
-  console.log(text);
   expect(text).toMatch(/Cause: sw: /u);
   expect(JSON.stringify([json, ...Object.values(chats)].map(bodies))).not.toContain("hidden-word");
 });

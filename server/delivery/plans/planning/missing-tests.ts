@@ -2,6 +2,7 @@
 import type { DeviceRecord } from "../../../../graph/journal/device-record.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import { groupBy } from "../../../../model/grouped.ts";
+import { compareNames } from "../../../../plan/review/device-ranges.ts";
 import { type Reason, deviceReason } from "../../../../plan/review/reason.ts";
 import { namesText } from "../../../../plan/text/value-text.ts";
 import { type Coverage, coverageOf, equalsKey } from "../../../inventory/devices/test-coverage.ts";
@@ -27,6 +28,7 @@ export async function missingTests(store: GraphStore, writes: readonly CliWrite[
     const coverage = await coverageOf(store, device, commitClass);
     if (coverage.kind !== "covered") uncovered.push({ device, coverage });
   }
+  uncovered.sort((a, b) => compareNames(a.device.name, b.device.name));
   const groups = groupBy(uncovered, ({ device, coverage }) => equalsKey(device, coverage));
   const remedy = testCommand(groups.map(([{ device }]) => device.name));
   return groups.map((equals, index) => {
