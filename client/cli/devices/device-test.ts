@@ -81,7 +81,9 @@ async function testDevices({ session, args, options }: CommandCall<TestFlags>): 
     try {
       const plan = await planTest(session, device, options);
       plans.push(plan);
-      if (session.form === "text") codes.push(await presentPlan(session, plan, options));
+      if (session.form !== "text") continue;
+      session.remark("");
+      codes.push(await presentPlan(session, plan, options));
     } catch (error) {
       // One device that cannot be tested does not stop the other groups.
       if (!(error instanceof CliError)) throw error;
