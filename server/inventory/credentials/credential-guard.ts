@@ -90,7 +90,7 @@ export class CredentialGuard {
   }
 
   #credentialOf(attempt: LoginAttempt): Credential {
-    if (this.#showsOwnSecret(attempt)) this.#separateDevices(sharedKey(attempt));
+    if (this.#showsOwnSecret(attempt)) this.#separateDevices(attempt);
     const source = this.sourceOf(attempt);
     const previous = this.#bySource.get(sourceKey(source));
     if (previous?.fingerprint === attempt.fingerprint) return previous;
@@ -116,12 +116,18 @@ export class CredentialGuard {
     return isRepeated && this.#bySource.get(sharedKey(attempt))?.fingerprint !== fingerprint;
   }
 
-  /** The shared state mixes the devices, so it is dropped. Its queue still gets the replies that it awaits. */
-  #separateDevices(key: string): void {
-    const shared = this.#bySource.get(key);
+  /** A shared state that mixes several devices is dropped. Its queue still gets the replies that it awaits. */
+  #separateDevices({ reference, site, use }: LoginAttempt): void {
+    const key = sourceKey({ reference, site, use });
     this.#perDevice.add(key);
-    shared?.sources.delete(key);
-    if (shared?.sources.size === 0) this.#byFingerprint.delete(shared.fingerprint);
+    const shared = this.#bySource.get(key);
+    if (shared === undefined) return;
+    shared.sources.delete(key);
+    const [device, another] = shared.queue.state.rejectedBy;
+    const own = { reference, site, use, device };
+    const isOwn = another === undefined && this.#lastAttempts.get(sourceKey(own))?.fingerprint === shared.fingerprint;
+    if (isOwn) this.#link(own, shared);
+    if (shared.sources.size === 0) this.#byFingerprint.delete(shared.fingerprint);
     this.#onChange?.();
   }
 

@@ -240,6 +240,16 @@ test("devices that get their own passwords from one command do not suspend each 
   expect((await check(all, corrected, wrong)).accepted).toBe(10);
 });
 
+test("a device's rejections are kept when its command turns out to give each device its own password", async () => {
+  const accepts = (device: string) => device !== "r0";
+  await check(accepts, ownPassword, ["r1"]);
+  const rejected = [];
+  for (const device of ["r0", "r0", "r0", "r1", "r0"])
+    rejected.push((await check(accepts, ownPassword, [device])).rejected);
+  expect(rejected).toEqual([1, 1, 1, 0, 0]);
+  expect((await check(accepts, ownPassword, ["r1"])).accepted).toBe(1);
+});
+
 test("one password from a command is still suspended for all devices", async () => {
   const shared = (fingerprint: string) => () => ({ reference: "command:/vault", fingerprint });
   await check(all, shared("a"));
