@@ -14,7 +14,7 @@ const idIn = (text) => /p-[a-z0-9]{8}/u.exec(text)[0];
 const approvalIn = (text) => /tenure (approve .*)$/mu.exec(text)[1];
 
 describe("a team with users", () => {
-  let site, folder, address;
+  let site, folder, address, devices;
   const tokens = {};
   const ROLES = { author1: ["operator", "approver"], reviewer1: ["approver"], reviewer2: ["approver"] };
   const POLICY = { kind: "approval-policy", name: "team", rules: [{ devices: ["core"], approvals: 2 }] };
@@ -24,6 +24,8 @@ describe("a team with users", () => {
     const policy = join(folder, "policy.yaml");
     writeFileSync(policy, JSON.stringify(POLICY));
     site = await startSite({ config: { approval: { policy }, auth: { publicUrl: "https://tenure.example.net" } } });
+    const names = ["a", "b", "c", "core", "d1", "d2", "d3", "e"];
+    devices = Object.fromEntries((await site.imported(names)).map((device, index) => [names[index], device]));
     address = (await readApiAccess(site.folder)).address;
     for (const [name, roles] of Object.entries({ admin1: ["admin"], ...ROLES })) {
       await site.api.post("/users", { name, roles });
@@ -43,7 +45,7 @@ describe("a team with users", () => {
   const request = async (line) => (await as("author1", line)).out;
 
   test("the author gets the link and the approvers, and two changes of a device need one approval each", async () => {
-    const [device] = await site.imported(["a"]);
+    const device = devices.a;
     const first = await request(`set a ${ETH0}/mtu 9000`);
     const second = await request("set a /system/contact noc");
     expect(first).toContain(`Review: https://tenure.example.net/console/plans/${idIn(first)}\n`);
@@ -57,7 +59,7 @@ describe("a team with users", () => {
   });
 
   test("a change whose old value has changed needs another approval, and its first digest is refused", async () => {
-    const [device] = await site.imported(["b"]);
+    const device = devices.b;
     const first = await request(`set b ${ETH0}/mtu 9000`);
     await as("reviewer1", approvalIn(await request(`set b ${ETH0}/mtu 1400`)));
     const again = await as("reviewer1", approvalIn(first));
@@ -72,7 +74,7 @@ describe("a team with users", () => {
   });
 
   test("the second approver can use the first command after Tenure has replaced the plan", async () => {
-    const [device] = await site.imported(["core"]);
+    const device = devices.core;
     const first = await request(`set core ${ETH0}/mtu 9000`);
     expect((await as("reviewer1", approvalIn(first))).out).toContain("ask one of admin1, reviewer2");
     const other = approvalIn(await request("set core /system/contact noc"));
@@ -93,7 +95,7 @@ describe("a team with users", () => {
   });
 
   test("a terminal shows the change and asks, and a pipe needs the digest", async () => {
-    const [device] = await site.imported(["c"]);
+    const device = devices.c;
     const typing = (answer) => ({ ask: () => Promise.resolve(answer) });
     const command = approvalIn((await as("author1", `set c ${ETH0}/mtu 9000`, typing(""))).out);
     expect(command).toMatch(/^approve \S+$/u);
@@ -106,21 +108,21 @@ describe("a team with users", () => {
   });
 
   test("devices that are down are all named, and get the change on a retry without another approval", async () => {
-    const devices = await site.imported(["d1", "d2", "d3"]);
-    for (const device of devices.slice(1)) await device.setNetwork("unreachable");
+    const group = [devices.d1, devices.d2, devices.d3];
+    for (const device of group.slice(1)) await device.setNetwork("unreachable");
     const line = `set d* ${ETH0}/mtu 9000`;
     expect((await as("author1", line)).text).toMatch(/2 devices are unreachable: d2, d3\..*--policy per-device/u);
     const { code, out } = await as("reviewer1", approvalIn(await request(`${line} --policy per-device`)));
     expect([code, out]).toEqual([5, expect.stringMatching(/is pending on d2, d3, until /u)]);
     expect(out).toContain("To undo it, ask an operator to run: ");
 
-    for (const device of devices.slice(1)) await device.setNetwork("reachable");
+    for (const device of group.slice(1)) await device.setNetwork("reachable");
     const retried = await as("reviewer1", /tenure (plan retry .*)$/mu.exec(out)[1]);
-    expect([retried.code, ...devices.map((device) => mtuOn(device))]).toEqual([0, "9000", "9000", "9000"]);
+    expect([retried.code, ...group.map((device) => mtuOn(device))]).toEqual([0, "9000", "9000", "9000"]);
   });
 
   test("a device that an approved plan could not reach is no longer listed as in sync", async () => {
-    const [device] = await site.imported(["e"]);
+    const device = devices.e;
     const plan = await request(`set e ${ETH0}/mtu 9000`);
     await device.setNetwork("unreachable");
     expect(await as("reviewer1", approvalIn(plan))).toMatchObject({
@@ -220,7 +222,7 @@ describe("in Berlin, from Tuesday 1 January 2030", () => {
   });
 
   test("a comment cannot close the parentheses of the heading", async () => {
-    const shown = await lab.ok(["set", "h", "/system/location", "lab", "--comment", "T-1). Approved (ok"]);
+    const shown = await lab.ok(["set", "h", "/system/hostname", "lab", "--comment", "T-1). Approved (ok"]);
     expect(shown.split("\n")[0]).not.toContain("Approved");
     expect(shown).toContain('Comment: "T-1). Approved (ok"');
   });
