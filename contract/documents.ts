@@ -123,9 +123,10 @@ export interface ProposalDocument extends PutNotes {
  * The subject of a proposal's warning.
  * - `request`: the submitted documents or edit.
  * - `left-out-commit`: a held or missed commit that the plan leaves out.
+ * - `held-plan`: another plan that is held, and stays approved.
  * - `missed-line`: a typed line that matches nothing, with the nearest one on the device.
  */
-export type NoticeKind = "request" | "left-out-commit" | "missed-line";
+export type NoticeKind = "request" | "left-out-commit" | "held-plan" | "missed-line";
 
 export interface ProposalFinding {
   /** Id of the device, and its name when this was compiled. */

@@ -42,7 +42,7 @@ import { updateDialect } from "../../inventory/dialects/update-dialect.ts";
 import { assumedContext } from "../procedures/preview/assumed-context.ts";
 import { assumedConfiguration } from "../procedures/preview/preview-chain.ts";
 import { refuseOtherDevices } from "../procedures/round-put.ts";
-import { asNotices, storedNotices } from "../../base/stored/notices.ts";
+import { type Notice, storedNotices } from "../../base/stored/notices.ts";
 
 /** More than a search attribute holds. */
 const MAX_NAMED_SERVICES = 400;
@@ -146,9 +146,9 @@ async function compile(
   }
 }
 
-function withNotices(compiled: CompiledSubmission, added: readonly string[]): CompiledSubmission {
+function withNotices(compiled: CompiledSubmission, added: readonly Notice[]): CompiledSubmission {
   if (added.length === 0) return compiled;
-  const notices = [...asNotices("request", added), ...(compiled.terms?.notices ?? [])];
+  const notices = [...added, ...(compiled.terms?.notices ?? [])];
   return { ...compiled, terms: { ...compiled.terms, notices } };
 }
 

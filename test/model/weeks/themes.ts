@@ -109,6 +109,12 @@ const late = fc.boolean().map(
   }),
 );
 
+/** Each new plan of the first change warns of the second, which its approver has not seen. */
+const rivals = constant<WeekPlan>({
+  windows: {},
+  steps: [change(SB, { startsIn: 1 }), change(SB, { startsIn: 2 }), change(edit("n", "core")), wait(1)],
+});
+
 const tooLate = constant<WeekPlan>({
   windows: {},
   steps: [
@@ -208,6 +214,6 @@ export function themesOf<Step>(openings: Table<fc.Arbitrary<WeekPlan<Step>>>, st
 }
 
 export const WEEK_THEMES = themesOf(
-  { carried, spoiled, late, "too late": tooLate, closed, frozen, upkept, voided, pending },
+  { carried, spoiled, late, "too late": tooLate, closed, frozen, upkept, voided, rivals, pending },
   anyStep,
 );

@@ -7,18 +7,21 @@ import type { Submitter } from "../../commits/superseded.ts";
 import { type Put, contradictedHolds } from "./contradicted-holds.ts";
 import { approvedHold, isHandedOn, isLifted, wasApplied } from "./holds.ts";
 import type { ZoneContext } from "../../../inventory/server-context.ts";
+import type { Notice } from "../../../base/stored/notices.ts";
 
 export async function differingHoldWarnings(
   context: CacheContext & ZoneContext,
   put: Put,
   submitter: Submitter,
-): Promise<readonly string[]> {
+): Promise<readonly Notice[]> {
   return (await contradictedHolds(context, put, submitter)).map(({ view, heldFor, differing, isSuperseded }) => {
     const { plan } = view.plan;
     const outcome = isSuperseded
       ? "A plan of these files supersedes it, so that none of its changes is sent"
       : `To stop it, run: tenure plan withdraw ${plan}`;
-    return `plan ${plan} is held for ${heldFor}, and differs from these files in ${namesText(differing)}. ${outcome}`;
+    const text = `plan ${plan} is held for ${heldFor}, and differs from these files in ${namesText(differing)}. ${outcome}`;
+    // To end another plan is a part of the change. That one merely exists is not.
+    return { kind: isSuperseded ? "request" : "held-plan", text };
   });
 }
 

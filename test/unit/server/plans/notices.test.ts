@@ -70,9 +70,12 @@ async function differences(approved, now) {
 }
 
 describe("the warnings of a change", () => {
-  test.each(["left-out-commit", "missed-line"])("exclude one of the kind %s, in any wording", async (kind) => {
-    expect(await differences(stored(), withKind(kind, "reworded"))).toEqual([]);
-  });
+  test.each(["left-out-commit", "held-plan", "missed-line"])(
+    "exclude one of the kind %s, in any wording",
+    async (kind) => {
+      expect(await differences(stored(), withKind(kind, "reworded"))).toEqual([]);
+    },
+  );
 
   test("exclude those that planning adds, in any wording", async () => {
     const added = [RELEASED.missedPlan, RELEASED.latePlan, "reworded"];
