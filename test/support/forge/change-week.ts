@@ -55,7 +55,9 @@ async function startWeek(gitea: Gitea, mode: string) {
         const { openPlans, holders, spoiled = [] } = await json("bob", "status");
         // A stale plan of a pull request is replaced at once, that of a late device only in its window.
         const waits = openPlans.map(({ waitsFor, staleBecause, commit }) => (commit && staleBecause) ?? waitsFor);
-        const expected = Array.from({ length: count }, () => expect.stringMatching(/window .*from .* 2030 /u));
+        const expected = Array.from({ length: count }, () =>
+          expect.stringMatching(/(?:window .*from|freeze on) .* 2030 /u),
+        );
         expect([waits, holders, spoiled], JSON.stringify([waits, spoiled])).toEqual([expected, [], []]);
         return true;
       },
