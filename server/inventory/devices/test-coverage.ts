@@ -12,6 +12,9 @@ import { recordCondition } from "./record-condition.ts";
 
 const TESTED = "Tested";
 
+/** After an upgrade, an IOS configuration says only `version 17.12`, which many releases share. */
+const RELEASE_TRAIN = /^\d+\.\d+$/u;
+
 export interface Platform {
   readonly provider: string;
   readonly profile: string;
@@ -75,7 +78,8 @@ async function platformOf(
   const { provider, chosenProfile: profile = device.profile } = device;
   if (profile === undefined || commitClass === undefined) return undefined;
   const { model, release } = (await unlessPruned(runningState(store, device))) ?? {};
-  return model === undefined || release === undefined ? undefined : { provider, profile, model, release, commitClass };
+  if (model === undefined || release === undefined || RELEASE_TRAIN.test(release)) return undefined;
+  return { provider, profile, model, release, commitClass };
 }
 
 async function testedEqual(store: GraphStore, platform: Platform): Promise<string | undefined> {
