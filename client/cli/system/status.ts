@@ -57,7 +57,7 @@ function approvedChangesText({ spoiled = [], owed = [] }: StatusView): readonly 
     ...(lines.length === 0
       ? []
       : [linesText(["changes that need attention (for details: tenure plan show PLAN)", ...lines])]),
-    ...(late.length === 0 ? [] : [table(["late device", "owes plan", "title", "next"], late, "")]),
+    ...(late.length === 0 ? [] : [table(["pending on", "plan", "title", "next"], late, "")]),
   ];
 }
 

@@ -113,7 +113,7 @@ export function OverviewPage(): ReactNode {
         tone="warn"
         title="Late devices"
         lines={
-          known?.owed?.map((each) => `${each.device} owes plan ${each.plan} (${each.title}): ${each.message}`) ?? []
+          known?.owed?.map((each) => `Plan ${each.plan} (${each.title}) is pending on ${each.device}: ${each.message}`) ?? []
         }
       />
       <Notice tone="warn" title="Scheduled tasks that failed" lines={failedTasks ?? []} />
