@@ -232,13 +232,13 @@ describe("case 360: reverts", () => {
     await lab.write("one.yaml", ...instance("o-one", "o1", { mtu: 9000, contact: "x" }));
     await lab.apply("plan", "revert", (await lab.put()).plan);
     expect(await record()).toMatch(
-      /^No changes; nothing was recorded\.\n\nNot corrected\n.*o-one differs from its file/u,
+      /^Not corrected\n.*o-one differs from its file[^]*\n\nNo changes; nothing was recorded\./u,
     );
 
     await lab.put("--repair");
     await lab.apply("set", "o1", MTU, "1400");
     expect(await record()).toMatch(
-      /^No changes; nothing was recorded\.\n\nNot corrected\n.*mtu is 1400, but its file says 9000/u,
+      /^Not corrected\n.*mtu is 1400, but its file says 9000[^]*\n\nNo changes; nothing was recorded\./u,
     );
   });
 

@@ -33,8 +33,9 @@ test("one approval drains, changes and undrains, and each step is reviewed on th
   const text = await lab.ok(`plan show ${plan.plan} --out ${join(site.folder, "r1.plan")}`);
   expect(text).toMatch(/Step 1 \(drain\): r1.*\+ +description "drained".*Step 2 \(mtu\).*\+ +mtu 9000/su);
   expect(text).toMatch(/Step 3 \(revert drain\): r1.*- +description "drained"/su);
-  expect(text).toMatch(/The way back of step 2 \(mtu\): r1.*- +mtu 9000/su);
-  expect(text.match(/tenure plan approve/gu)).toHaveLength(1);
+  expect(text).not.toContain("The way back");
+  expect(await lab.ok(`plan show ${plan.plan} --full`)).toMatch(/The way back of step 2 \(mtu\): r1.*- +mtu 9000/su);
+  expect(text.match(/tenure approve/gu)).toHaveLength(1);
   expect(await lab.ok(`plan show ${join(site.folder, "r1.plan")}`)).toContain("Step 3 (revert drain): r1");
   expect(await lab.ok(`plan show ${plan.plan} --as netconf`)).toMatch(/step 2 \(mtu\) on r1.*>9000<\/mtu>/su);
   const { rows } = await site.api.get(`/plans/${plan.plan}/review`);

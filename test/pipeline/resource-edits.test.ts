@@ -226,10 +226,11 @@ test("cases 311, 351: removing one ACL entry is one operation, and one line of t
   await write("ACL", aclSpec(...ports));
   expect((await lab.put("--adopt")).operations).toBe(0);
   await write("ACL", aclSpec(...ports.slice(1)), { onRemove: "restore" });
-  const { operations, text } = await lab.put();
+  const { operations, plan } = await lab.put();
   expect(operations).toBe(1);
+  const text = await lab.tenure(0, "plan", "show", plan, "--full");
   expect(text).toMatch(/- +\{.*"destinationPort":1000.*entry 1\b[^]*- +term t1000/u);
-  expect(text).not.toContain("1001");
+  expect(text).not.toMatch(/\bt?1001\b/u);
 });
 
 test.each([true, undefined])("case 335: an ACL entry added out of band, with exclusive %s", async (exclusive) => {

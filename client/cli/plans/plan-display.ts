@@ -72,7 +72,7 @@ export function planDisplay(plan: PlanDetail, documents: PlanDocuments, extent: 
     return { ...head, review, body: review, state: [], outcomes: [], next: [] };
   }
   const terms = [...extended.terms, ...cautions.terms, `Plan digest: ${plan.digest}`];
-  const state = stateLines(plan);
+  const state = stateLines(extent.full ? plan : withoutSoleAuthor(plan));
   return {
     ...head,
     review: { ...extended, terms: [...state, ...terms] },
@@ -81,6 +81,12 @@ export function planDisplay(plan: PlanDetail, documents: PlanDocuments, extent: 
     outcomes: [...verdictLines(extent.full ? { ...plan, staleSummary: undefined } : plan), ...runLines(plan, extent)],
     next: nextLines(plan, extent.reader),
   };
+}
+
+/** The line "Created by" already names that person. */
+function withoutSoleAuthor(plan: PlanDetail): PlanDetail {
+  const isSole = plan.commitAuthors?.every((name) => name === (plan.requestedBy ?? plan.author)) === true;
+  return isSole ? { ...plan, commitAuthors: undefined } : plan;
 }
 
 /** A change has the id of its first plan. */

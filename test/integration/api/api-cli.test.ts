@@ -441,7 +441,10 @@ describe("plans", () => {
     };
     const needs = "2 approvals: 1 of group core";
     expect(await shown()).toEqual([needs, needs, needs]);
-    expect((await api.cli("plan", "show", PLAN)).out).toContain(`Needs ${needs}, not from its author (policy site)`);
+    expect((await api.cli("plan", "show", PLAN)).out).toContain(`It needs ${needs}.`);
+    expect((await api.cli("plan", "show", PLAN, "--full")).out).toContain(
+      `Needs ${needs}, not from its author (policy site)`,
+    );
 
     api.temporal.answer = async ({ args }) => {
       const { approver } = args as ApproveArgs;
@@ -542,7 +545,7 @@ test("cases 242 and 251: plan show orders entries by the schema, and --max-lengt
 
   const { out } = await show("--as", "markdown", "--max-length", "2000");
   expect(out.length).toBeLessThanOrEqual(2000);
-  for (const part of ["port e1\n", "**Shortened.**", "202 changes", digest]) expect(out).toContain(part);
+  for (const part of ["port e1 mtu 1500\n", "**Shortened.**", "204 changes", digest]) expect(out).toContain(part);
   expect(await show("--max-length", "2000")).toMatchObject({ code: 2, out: "" });
   for (const limit of ["1999", "2e3", ""])
     expect(await show("--as", "markdown", "--max-length", limit)).toMatchObject({ code: 2, out: "" });
@@ -563,7 +566,7 @@ test("show gives the goal byte by byte, history and blame and diff tables, check
   expect((await api.cli("history")).out).toMatch(/change plan p-aaaaaaaa/);
   expect((await api.cli("blame", "r1", MTU_PATH)).out).toMatch(/9000 +service mtu +2 +mtu +alice\n$/);
   expect((await api.cli("diff", "1", "2")).out).toMatch(
-    /\+ definition port-mtu 1 .*\n {2}\+ service mtu\n[^]*\+ {3}targets r1\n[^]*\nr1\n +ports\n +port a\/1\n {2}~ +mtu 1500 -> 9000\n\n {2}Service mtu now owns ports port a\/1 mtu 9000\n$/u,
+    /\+ definition port-mtu 1 .*\n {2}\+ service mtu\n[^]*\+ {3}targets r1\n[^]*\nr1\n +ports port a\/1\n {2}~ +mtu 1500 -> 9000\n\n {2}Service mtu now owns ports port a\/1 mtu 9000\n$/u,
   );
   expect(await api.cli("check")).toMatchObject({ code: 0, out: "all invariants hold\n" });
   expect((await api.cli("service", "list")).out).toMatch(/mtu +port-mtu 1 +r1 +consistent +2\n$/);

@@ -9,6 +9,7 @@ import { packageRoot } from "../../../runtime/package-root.ts";
 import { keepRunning } from "../../support/examples/lab.ts";
 import { withDigest } from "../../support/examples/steps.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
+import { expectQuiet } from "../../support/plan-text.ts";
 
 function spawnShell(script: string) {
   return spawn("sh", ["-c", `exec 2>&1\n${script}`], { stdio: ["ignore", "pipe", "inherit"] });
@@ -26,10 +27,10 @@ async function shell(script: string): Promise<{ readonly code: number | null; re
 }
 
 /** A `diff` block edits the file that the text before it names. */
-async function follow(guide: string, setup: string, folder = ""): Promise<void> {
+async function follow(guide: string, setup: string, folder = ""): Promise<readonly string[]> {
   const blocks = [...guide.matchAll(/(?:`(\S+)`:\n\n```diff|```sh)\n(.*?)\n```/gsu)];
   expect(blocks.flatMap(([, , block]) => block.split("\n")).length).toBeGreaterThan(10);
-  let last = "";
+  const outputs: string[] = [];
   for (const [, file, block] of blocks) {
     if (file !== undefined) {
       const [before, after] = block.split("\n").map((line) => line.slice(1));
@@ -42,14 +43,15 @@ async function follow(guide: string, setup: string, folder = ""): Promise<void> 
         await start(`${setup}exec ${command}`, shown);
         continue;
       }
-      const [, plan = "", digest = ""] = /tenure approve (\S+) --digest (\w+)/u.exec(last) ?? [];
+      const [, plan = "", digest = ""] = /tenure approve (\S+) --digest (\w+)/u.exec(outputs.at(-1) ?? "") ?? [];
       const piped = withDigest(command);
       const { code, output } = await shell(setup + piped.replace("PLAN", plan).replace("DIGEST", digest));
       expect(code, `${command}\n${output}`).toBe(Number(/# exits with (\d)/u.exec(command)?.[1] ?? 0));
       expect(output, command).toContain(shown);
-      last = output;
+      outputs.push(output);
     }
   }
+  return outputs;
 }
 
 const WITH_TENURE = `export PATH='${join(packageRoot, "bin")}:${dirname(process.execPath)}':"$PATH"\n`;
@@ -60,7 +62,10 @@ test("the tutorial reaches an applied commit within 15 commands, and undoes a go
   const [folder, home] = [testFolder(), testFolder()];
   writeFileSync(join(home, "gitconfig"), "[user]\nname = engineer\nemail = engineer@example.net\n");
   const setup = `cd '${folder}'\nunset TEMPORAL_ADDRESS\nexport TENURE_HOME='${home}/data' GIT_CONFIG_GLOBAL='${home}/gitconfig'\n`;
-  await follow(page, WITH_TENURE + setup, folder);
+  const outputs = await follow(page, WITH_TENURE + setup, folder);
+  const rename = outputs.find((output) => output.includes("8 changes on 8 devices"))!;
+  expectQuiet(rename.slice(rename.indexOf("Change p-")), '"printers" -> "print-room"');
+  expect(outputs.join()).not.toMatch(/not identified|cannot identify/u);
 });
 
 test.each([

@@ -128,7 +128,6 @@ test.each([
   ["names beside --all", ["drift", "r1", "--all"]],
   ["a rejection without a reason", ["plan", "reject", "p-abcdefgh"]],
   ["a revision that is no number", ["diff", "one", "2"]],
-  ["a time without offset", ["history", "prune", "--before", "2030-01-31"]],
   ["an option that is no number", ["show", "r1", "--revision", "one"]],
 ])("%s is a usage error: exit code 2, said on stderr", async (_name, argv) => {
   const { code, out, err } = await tenure(...argv);

@@ -191,10 +191,7 @@ describe("case 234: a waiting service", () => {
     lab.write("w.yaml", waiting);
     const compile = ["service", "compile", "--yang", yang, "w.yaml"];
     const { code, out } = await lab.run(compile);
-    expect([code, out]).toEqual([
-      0,
-      expect.stringMatching(/^service w, definition Interface 1: waiting\n[^]*no --base/u),
-    ]);
+    expect([code, out]).toEqual([0, expect.stringMatching(/^service w, kind Interface: waiting\n[^]*no --base/u)]);
     const strict = await lab.run([...compile, "--fail-on", "warning", "--json"]);
     expect([strict.code, JSON.parse(strict.out)]).toMatchObject([
       1,
