@@ -27,7 +27,7 @@ import {
   warning,
   topicNote,
 } from "./notes.ts";
-import { type NamedObject, objectsBehind, objectText, sourceNotes } from "./services/source-remarks.ts";
+import { objectsBehind, objectText, sourceNotes } from "./services/source-remarks.ts";
 import { type NodeText, nodeTextFor } from "./node-text.ts";
 import type { ChangeKind, ReviewBlock } from "./review.ts";
 import { grouped } from "../../model/grouped.ts";

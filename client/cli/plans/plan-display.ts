@@ -12,7 +12,7 @@ import { needsApproval } from "../../../plan/documents/plan-document.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { packageVersion } from "../../../runtime/package-version.ts";
 import type { PlanDocuments, SavedPlan } from "./plan-file.ts";
-import { type Reader, approveCommand, canApprove, nextLines } from "./next-steps.ts";
+import { type Reader, approveCommand, nextLines } from "./next-steps.ts";
 import { createdText, isTicket, stateLines, verdictLines } from "./plan-text.ts";
 import { runLines } from "./run-lines.ts";
 import { shownTitle } from "../../../contract/attribution.ts";
