@@ -113,7 +113,9 @@ export function OverviewPage(): ReactNode {
         tone="warn"
         title="Late devices"
         lines={
-          known?.owed?.map((each) => `Plan ${each.plan} (${each.title}) is pending on ${each.device}: ${each.message}`) ?? []
+          known?.owed?.map(
+            (each) => `Plan ${each.plan} (${each.title}) is pending on ${each.device}: ${each.message}`,
+          ) ?? []
         }
       />
       <Notice tone="warn" title="Scheduled tasks that failed" lines={failedTasks ?? []} />
