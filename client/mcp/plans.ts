@@ -1,7 +1,7 @@
 /** Proposing a change, and a plan as an agent sees it. */
 import type { McpServer } from "@modelcontextprotocol/server";
 import { z } from "zod";
-import { type AgentPlanRequest, windowShape } from "../../contract/api/changes/requests.ts";
+import type { AgentPlanRequest } from "../../contract/api/changes/requests.ts";
 import type { ApiClient } from "../../contract/api/client.ts";
 import type { PageQuery } from "../../contract/api/common.ts";
 import type { PlanDetail, PlanSummary } from "../../contract/api/plans/views.ts";
@@ -50,7 +50,11 @@ export function addProposeTool(server: McpServer, api: ApiClient): void {
         .enum(["all-or-nothing", "per-device"])
         .optional()
         .describe("The default is all-or-nothing, which needs every device to be reachable."),
-      ...windowShape,
+      at: text
+        .max(100)
+        .optional()
+        .describe("The start of the window, such as `sat 22:00` in the team's zone, or `+2h`."),
+      until: text.max(100).optional().describe("The end of the window. No change is sent after it."),
     }),
     run: async (input) => {
       const body = { ...input, change: requestedChange(input.change) };

@@ -65,8 +65,10 @@ export function addPlanFollowUps(plan: Command, cli: CliRun): void {
       noWait(),
     ],
     run: async ({ session, args, options }) => {
+      // Only the plan that failed has the lines that the device showed.
+      const id = options.asShown ? argument(args, 0) : await standingPlan(session, argument(args, 0), "any");
       const started = await session.api.call("POST /v1/plans/:plan/refresh", {
-        params: { plan: await standingPlan(session, argument(args, 0), "any") },
+        params: { plan: id },
         body: { ...(await permissions(options)), asShown: options.asShown },
       });
       return followChange(session, started, options, { isLoad: options.asShown === true });

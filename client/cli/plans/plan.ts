@@ -12,7 +12,6 @@ import { addPlanFollowUps } from "./plan-follow-up.ts";
 import { type PermissionFlags, type StartFlags, permissionFlags, permissions, waitForDevices } from "./plan-options.ts";
 import { approvePlan, presentPlan, printDecision, printStarted } from "./new-plan.ts";
 import { addPlanReads } from "./read-commands.ts";
-import { timeText } from "../output/value-text.ts";
 import { standingPlan } from "./standing-plan.ts";
 import { appointmentText } from "../../../plan/text/time-text.ts";
 

@@ -20,7 +20,7 @@ const fields = z.strictObject({
 const webhookSchema = fields
   .refine(({ format, secret }) => (format ?? secret) !== undefined, {
     path: ["secret"],
-    message: `required, unless format is one of ${CHAT_FORMATS.join(", ")}`,
+    error: `required, unless format is one of ${CHAT_FORMATS.join(", ")}`,
   })
   .transform(({ events, ...webhook }) => {
     const usual = WEBHOOK_EVENTS.filter((type) => webhook.format === undefined || !NOT_FOR_CHAT.includes(type));
