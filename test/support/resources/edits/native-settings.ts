@@ -7,6 +7,8 @@ import type { ResourceLab } from "../lab.ts";
 import { readingOf } from "./read-back.ts";
 import { Trial, changesOf } from "./trial.ts";
 
+const hasAddress = ({ ipv4 = [], ipv6 = [] }): boolean => ipv4.length + ipv6.length > 0;
+
 /** Adoption changes nothing. Deleting the settings changes no field, and writing them again restores the object. */
 export async function checkNativeSettings(start: ResourceLab, draft: Draft): Promise<void> {
   const { native, ...plain } = parse(documentText(draft, "subject", ["r1"]));
@@ -18,7 +20,10 @@ export async function checkNativeSettings(start: ResourceLab, draft: Draft): Pro
   require(changesOf(start, trial.lab).length === 0, "adoption with native settings changes nothing");
 
   await trial.lab.put([plain]);
-  require(changes().length > 0 && changes().every(({ after }) => !after), "a deleted native setting is deleted");
+  // Without this line, IOS would delete the addresses that the fields state.
+  const isNeeded = isDeepStrictEqual(native, { "ios-cli": { "no-switchport": true } }) && hasAddress(plain.spec);
+  if (isNeeded) require(changes().length === 0, "a native setting that the fields need stays");
+  else require(changes().length > 0 && changes().every(({ after }) => !after), "a deleted native setting is deleted");
   const fields = [start, trial.lab].map((lab) => readingOf(lab, draft.kind));
   require(isDeepStrictEqual(fields[0], fields[1]), "native settings are no fields");
 

@@ -23,6 +23,8 @@ const ORIGINAL = 11;
 const SIBLING = 12;
 const COPY = 13;
 const DRAWS = 20;
+/** The schema allows these beside the original's addresses and VLAN ids, but Junos does not commit them. */
+const UNCOMMITTABLE = /\/family\/inet6?\/(?:dhcp|unnumbered-address)\b|\/stacked-vlan-tagging$/u;
 
 /** The nodes that `after` has in addition, without defaults, and with one letter for the tenant. */
 function addedNodes(before: ResourceLab, after: ResourceLab, ignored: readonly string[] = []): string[] {
@@ -55,7 +57,7 @@ function withSettings(start: ResourceLab, random: Random): { lab: ResourceLab; s
     const [, { nodes }] = random.of(objects);
     const setting = drawSetting(lab.tree(), [nodes[0]!.path], random);
     if (setting === undefined || validateTree(setting.tree).length > findings) continue;
-    if (isInOtherVlan(setting.path)) continue;
+    if (isInOtherVlan(setting.path) || UNCOMMITTABLE.test(setting.path)) continue;
     const next = lab.fork();
     next.load(setting.tree);
     if (!isDeepStrictEqual(readings(next), fields)) continue;
