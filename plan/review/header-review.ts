@@ -45,7 +45,11 @@ export function planTerms(header: PlanHeader): readonly string[] {
 }
 
 /** The state of a plan says who must approve it. With one device, both policies do the same. */
-export function usualTerms({ approval, sections = {}, unread = [] }: Partial<PlanHeader>): readonly string[] {
+export function usualTerms({
+  approval,
+  sections = {},
+  unread = [],
+}: Pick<PlanHeader, "approval" | "unread"> & Partial<PlanHeader>): readonly string[] {
   const hasOneDevice = Object.keys(sections).length + unread.length <= 1;
   return [POLICY_TEXTS["all-or-nothing"], ...(hasOneDevice ? [POLICY_TEXTS["per-device"]] : []), needsText(approval)];
 }

@@ -24,7 +24,7 @@ import { temporaryFolder } from "./fixture.ts";
 import { COMMITS, buildCli, lacksHistory } from "./released-cli.ts";
 
 /** One document of each stored kind but the vendor document, and services of the later kinds. */
-const NEWER_DOCUMENTS = `{ kind: calendar, name: always, devices: [r2], zone: Europe/Berlin, windows: [{ days: [mon, fri], from: "00:00", for: 7d }] }
+const NEWER_DOCUMENTS = `{ kind: calendar, name: always, devices: [r2], zone: UTC, exceptions: { role: admin }, windows: [{ days: [mon, fri], from: "00:00", for: 7d }] }
 ---
 { kind: pool, name: vlans, range: { from: 100, to: 199 } }
 ---
