@@ -63,6 +63,13 @@ function repliesOf(release: string, part: string): Omit<Recorded, "index">[] {
   return linesOf(release, `${part}.jsonl`).map((line) => JSON.parse(line));
 }
 
+/** The title that Tenure gives a revision may have gained the values of its change. */
+function asExpected(json: string): object {
+  return JSON.parse(json, (key, each) =>
+    key === "why" && typeof each === "string" ? expect.stringContaining(each) : each,
+  );
+}
+
 function expectKept(now: StepResult, { code, fields = [] }: Omit<Recorded, "index">): void {
   const missing = missingFrom(fieldsOf(now.value), fields);
   expect({ code: now.code, missing }, JSON.stringify(now.value)).toEqual({ code, missing: [] });
@@ -98,11 +105,11 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
 
     test.each(recorded("stored"))("$step reads the same from data directory and backup", (reply) => {
       const { index, step, code, value } = reply;
-      expect(results.stored[index]).toMatchObject({ code, value });
+      expect(results.stored[index]).toMatchObject(asExpected(JSON.stringify({ code, value })));
       if (!restored.includes(step)) return;
       // After a restore, no device has been read.
       const unread = JSON.stringify({ code, value }, (key, each) => (key === "sync" ? { kind: "unchecked" } : each));
-      expect(results.restored[restored.indexOf(step)]).toMatchObject(JSON.parse(unread));
+      expect(results.restored[restored.indexOf(step)]).toMatchObject(asExpected(unread));
     });
 
     describe.each(["online", "offline", "restore"] as const)("%s", (part) => {

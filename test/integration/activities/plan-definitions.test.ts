@@ -31,7 +31,7 @@ async function open(recorded: string): Promise<PlanningLab> {
 async function shown(lab: PlanningLab, wish: string | PlanWish): Promise<string> {
   const { header } = await lab.plan(typeof wish === "string" ? { kind: "put", yaml: wish } : wish);
   const text = planText(header, []);
-  return `${defaultTitle(header)}\n${text.slice(text.indexOf("Services\n") + 9, text.lastIndexOf("\nNo "))}`
+  return `${defaultTitle(header)}\n${text.slice(text.indexOf("Services\n") + 9, text.lastIndexOf("\nNo ")).trimEnd()}`
     .replaceAll(/\b[0-9a-f]{12}\b/gu, "DIGEST")
     .replaceAll(/ {3,}\(/gu, " (");
 }

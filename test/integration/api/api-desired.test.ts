@@ -110,7 +110,7 @@ describe("a device's configuration", () => {
     const api = await openLab();
     expect(await config(api, { revision: "3" })).toMatchObject({ status: 404, body: { code: "unknown-revision" } });
     expect((await config(api, { revision: "-1" })).status).toBe(400);
-    expect((await config(api, { at: "yesterday" })).status).toBe(400);
+    expect((await config(api, { at: "lately" })).status).toBe(400);
     await api.store.putDevice({ device: deviceRecord("d-bbbbbbbb", { name: "r2" }), actor: "tester", key: "r2" });
     expect(await api.get("/v1/devices/r2/config")).toMatchObject({
       status: 409,

@@ -191,12 +191,11 @@ describe("times", () => {
     });
   });
 
-  test("what is no instant is refused: no offset, no such day, no such hour", async () => {
+  test("what is no time is refused: no known form, no such day, no such hour", async () => {
     const api = await openLab();
     for (const text of [
-      "yesterday",
-      "2030-01-31",
-      "2030-01-31T12:00:00",
+      "lately",
+      "31/01/2030",
       "2030-02-30T12:00:00Z",
       "2030-01-31T24:00:00Z",
       "2030-01-31T12:60:00Z",

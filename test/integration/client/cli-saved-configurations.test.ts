@@ -119,7 +119,7 @@ test("discovers the example network from files, without a server", async () => {
   expect(JSON.parse(out)).toMatchObject({
     devices: ["ams-sw1", "ams-sw2", "ams-pe1"],
     skipped: [],
-    unreadFields: ["anycastGateway", "interface", "allowedAs"].map((field) => ({ field })),
+    unreadFields: ["anycastGateway", "interface", "allowedAs", "sshKeys"].map((field) => ({ field })),
   });
   expect(readFileSync(join(folder, "found/devices/ams-pe1.yaml"), "utf8")).toContain("kind: BGPPeer");
   const partly = await discover(`r1=${saved("partly.xml", exampleNetwork(1)[0]?.configXml + XML)}`);

@@ -191,7 +191,7 @@ describe.concurrent("the guides", () => {
     expect((await site.service("shared")).targets).toEqual(["peer"]);
     expect(await site.refusal(site.service("own"))).toMatchObject({ code: "unknown-service" });
     expect(await site.submit(mtu("shared", ["peer"]), { mode: "record" })).not.toHaveProperty("revision");
-    expect(await tenure(1, "plan", "revert", /Plan (\S+) is applied/u.exec(output)![1]!)).toContain(
+    expect(await tenure(1, "plan", "revert", /Change (\S+) is applied/u.exec(output)![1]!)).toContain(
       "cannot be reverted",
     );
     expect(await tenure(0, "show", "gone", "--revision", String(first))).toContain("2000");

@@ -96,7 +96,7 @@ test("a port's new VLAN reaches the device through one plan that names the port"
   const link = `NetBox interface eth0 ${netbox.source.url}/dcim/interfaces/${String(netbox.ids.eth0)}/`;
   const { out } = await tenure("plan", "show", plan);
   expect(out.split("\n").find((line) => line.includes("access-vlan 10 -> 30"))).toContain(link);
-  expect(out).toMatch(/\+ +vlan 30 +\(NetBox VLAN 30 http/u);
+  expect(out).toMatch(/\+ +vlan 30 name "voice" +\(NetBox VLAN 30 http/u);
   expect(JSON.stringify(await site.api.get(`/plans/${plan}/review`))).toContain(link);
   expect((await site.apply(await site.plan(plan))).state).toBe("applied");
   expect(accessVlan()).toBe("30");
