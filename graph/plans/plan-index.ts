@@ -14,7 +14,7 @@ import {
 import type { PlanRecord } from "../journal/plan-record.ts";
 
 /** `written`: applied or partial. */
-export type PlanClass = PlanState | "all" | "written";
+export type PlanClass = PlanState | "all" | "written" | "with-operations";
 
 /** A range of records that begins and ends with an outcome of the plan. */
 export interface OutcomeSpan {
@@ -136,4 +136,5 @@ function* classesOf(view: PlanView): Generator<PlanClass> {
   yield "all";
   yield view.state;
   if (isWritten(view)) yield "written";
+  if (view.plan.operations > 0) yield "with-operations";
 }

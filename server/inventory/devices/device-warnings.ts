@@ -12,9 +12,9 @@ import {
 } from "../../../plan/text/device-limits.ts";
 import type { CacheContext } from "../../base/caches.ts";
 import { readHeader, sectionFacts } from "../../base/stored/plan-document.ts";
-import { BY_DEVICE } from "../../base/stored/groups/groupings.ts";
-import { plansBy } from "../../base/stored/groups/plans-by.ts";
+import { planSubject } from "../../base/stored/plan-subject.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
+import type { PlanClass } from "../../../graph/plans/plan-index.ts";
 
 const SEARCHED_PLANS = 200;
 
@@ -30,21 +30,21 @@ export async function withDeviceWarnings(context: CacheContext, detail: DeviceDe
   return warnings.length === 0 ? detail : { ...detail, warnings };
 }
 
-/** The latest plans with operations that name the device, newest first. */
-async function* plansFor(context: CacheContext, device: string): AsyncIterable<PlanRecord> {
+/** Newest first. Only the latest plans of the network are searched. */
+async function* plansFor(context: CacheContext, device: string, planClass: PlanClass): AsyncIterable<PlanRecord> {
   let searched = 0;
-  for (const { plan } of (await plansBy(context, BY_DEVICE)).newestFirst(device)) {
+  for (const { plan } of (await context.store.planIndex()).classes.newestFirst(planClass)) {
     searched += 1;
     if (searched > SEARCHED_PLANS) return;
-    if (plan.operations > 0) yield plan;
+    if ((await planSubject(context, plan)).devices.includes(device)) yield plan;
   }
 }
 
 /** Where the protocol has locks or entity-tags, only a write shows whether they work. */
 async function lockWarnings(context: CacheContext, { id, name, provider }: DeviceDetail): Promise<readonly string[]> {
   if (lacksLocks(provider)) return [NO_LOCK];
-  for await (const { plan } of plansFor(context, name)) {
-    const outcomes = await context.store.outcomes(plan);
+  for await (const { plan, operations } of plansFor(context, name, "written")) {
+    const outcomes = operations === 0 ? [] : await context.store.outcomes(plan);
     const outcome = outcomes.find(({ device }) => device === id)?.outcome;
     if (outcome?.kind === "applied") return outcome.warnings?.includes(UNGUARDED_WRITE) === true ? [NO_LOCK] : [];
   }
@@ -53,7 +53,7 @@ async function lockWarnings(context: CacheContext, { id, name, provider }: Devic
 
 /** Only planning knows the session's address and user, so this is the finding of the last plan with operations for the device. */
 async function managementWarnings(context: CacheContext, { id, name }: DeviceDetail): Promise<readonly string[]> {
-  for await (const plan of plansFor(context, name)) {
+  for await (const plan of plansFor(context, name, "with-operations")) {
     const section = (await readHeader(context.store, plan.digest)).sections[name];
     const facts = section === undefined ? undefined : await sectionFacts(context, section);
     if (facts?.device !== id || facts.operations === 0) continue;
