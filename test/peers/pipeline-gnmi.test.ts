@@ -126,7 +126,7 @@ describePeer("the pipeline over gNMI", ygotMissing ?? pygnmiMissing, () => {
     await importPeer("lab", "direct");
     await tenure("device", "set", "lab", "--tls", "--tls-insecure");
     const { plan } = await site.put(service("lab", ["lab"], UPLINK));
-    expect(await tenure("plan", "show", plan)).toContain("lab: the TLS certificate is not verified");
+    expect(await tenure("plan", "show", plan)).toMatch(/lab: .*the TLS certificate is not verified/u);
   });
 
   it("moves a device from NETCONF to gNMI without drift, and keeps its services", async () => {

@@ -17,6 +17,8 @@ import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import type { PlanClass } from "../../../graph/plans/plan-index.ts";
 
 const SEARCHED_PLANS = 200;
+/** Of the device. Some of them wrote nothing to it. */
+const SEARCHED_WRITES = 3;
 
 export async function withDeviceWarnings(context: CacheContext, detail: DeviceDetail): Promise<DeviceDetail> {
   const { commitClass, discovery, tls } = detail;
@@ -43,10 +45,13 @@ async function* plansFor(context: CacheContext, device: string, planClass: PlanC
 /** Where the protocol has locks or entity-tags, only a write shows whether they work. */
 async function lockWarnings(context: CacheContext, { id, name, provider }: DeviceDetail): Promise<readonly string[]> {
   if (lacksLocks(provider)) return [NO_LOCK];
+  let searched = 0;
   for await (const { plan, operations } of plansFor(context, name, "written")) {
     const outcomes = operations === 0 ? [] : await context.store.outcomes(plan);
     const outcome = outcomes.find(({ device }) => device === id)?.outcome;
     if (outcome?.kind === "applied") return outcome.warnings?.includes(UNGUARDED_WRITE) === true ? [NO_LOCK] : [];
+    searched += 1;
+    if (searched === SEARCHED_WRITES) break;
   }
   return [];
 }
