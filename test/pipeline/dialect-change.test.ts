@@ -265,7 +265,7 @@ acrossChange("a path names a line by its text, and only with that value", "paths
     expect(JSON.parse(await report())).toEqual(JSON.parse(earlier));
     expect(await cli.ok("service put @", service)).toMatch(/^No changes/mu);
     expect((await cli.tenure(["delete", "paths", RATE.replace("5", "6")])).text).not.toContain("no logging rate");
-    expect(await cli.ok(["delete", "paths", RATE])).toContain("no logging rate 5");
+    expect(await cli.ok(["delete", "paths", RATE, "--full"])).toContain("no logging rate 5");
     await apply(JSON.parse(await cli.ok(["set", "paths", "/line[text='logging depth 7']", "--json"])));
     expect((await site.service("shallow")).status.kind).toBe("inconsistent");
     await apply(put(service));

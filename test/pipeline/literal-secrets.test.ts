@@ -196,6 +196,8 @@ test("case 384: no GET route shows a viewer a secret", async () => {
     "/v1/devices/:device/blame": path,
     "/v1/devices/:device/impact": path,
     "/v1/query": ["selector=r1&path=/box:box/user"],
+    "/v1/change-report": ["since=-7d"],
+    "/v1/change-report/file": ["since=-7d&as=csv", "since=-7d&as=html"],
     "/v1/search": ["text=estrel", "text=login", "text=word"],
   };
   const expand = (url: string): readonly string[] => {

@@ -81,7 +81,7 @@ test("a reviewed procedure runs at its merge, and never again", async () => {
   await merged(service(2000));
   const pull = await open(procedure());
   expect(await pull.plan()).toMatchObject({ exit: 0, procedure: "optic", review: { state: "pending" } });
-  expect(await pull.comment()).toMatch(/Step 1 \(drain\)[^]*Step 2 \(mtu\)[^]*The way back of step 2/u);
+  expect(await pull.comment()).toMatch(/Step 1 \(drain\)[^]*Step 2 \(mtu\)[^]*Step 3 \(revert drain\)/u);
   expect(JSON.stringify(await json("bob", "plan", "list"))).not.toContain("optic");
   await pull.review();
   expect(await pull.merge("squash")).toMatchObject({ exit: 0, outcome: { state: "applied", approvers: ["bob"] } });

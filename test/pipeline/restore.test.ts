@@ -64,7 +64,7 @@ test("a blank IOS switch gets its ports and a rollback timer, and then its login
   expect(blank.log.join("\n")).not.toMatch(/^aaa|access-class/mu);
 
   const second = await enforce("ios");
-  expect(second).toContain("commit class two-phase");
+  expect([first, second].map((plan) => plan.includes("no automatic rollback"))).toEqual([true, false]);
   for (const line of ["crypto pki certificate chain CAMPUS-CA", "vault password", "snmp-server user nms"])
     expect(second).toMatch(new RegExp(`"${line}.*" is not corrected`, "u"));
   expect(lacking().filter((line) => !/^(?:crypto pki|vault password|snmp-server user)/u.test(line))).toEqual([]);

@@ -36,8 +36,8 @@ insert ${P} term n after term a
   const plan = await cli.plan("load j1 @", `[edit]\r\n${change.replace("after term a", "before term z")}`);
   expect(await cli.ok(`plan show ${plan.plan} --as cli`)).toBe(`# j1\n${change}`);
   const review = await cli.ok(`plan show ${plan.plan}`);
-  expect(review).toMatch(/\+ +192\.0\.2\.0\/24 orlonger\n/u);
-  expect(review).toMatch(/\+ +route-filter 10\.0\.0\.0\/8 upto \/24\n/u);
+  expect(review).toMatch(/\+ +route-filter-list own 192\.0\.2\.0\/24 orlonger\n/u);
+  expect(review).toMatch(/\+ +term n from route-filter 10\.0\.0\.0\/8 upto \/24 /u);
   const undo = await cli.ok(`plan show ${plan.plan} --as undo`);
 
   await site.apply(plan);
