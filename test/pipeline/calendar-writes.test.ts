@@ -68,7 +68,10 @@ async function expectHeld({ plan }: { readonly plan: string }): Promise<void> {
   const made = await site.plan(plan);
   expect(made.operations).toBeGreaterThan(0);
   device.clearRpcs();
-  expect(await site.approve(made)).toMatchObject({ state: "held", waitsFor: expect.stringContaining("freeze: audit") });
+  expect(await site.approve(made)).toMatchObject({
+    state: "held",
+    waitsFor: expect.stringMatching(/end of the freeze on .*: audit/u),
+  });
   expect(await site.refusal(site.api.post(`/plans/${plan}/apply`, {}))).toMatchObject({ code: "outside-window" });
   expect(writesTo(device)).toEqual([]);
   await site.api.post(`/plans/${plan}/withdraw`, {});

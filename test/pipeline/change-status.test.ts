@@ -75,7 +75,7 @@ test("a change that catches up is pending, and its cancel says what it did", asy
   const { plan } = await pending("c");
   const { pendingPlans, failedPlans } = await site.status();
   expect([ids(pendingPlans), ids(failedPlans).includes(plan.plan)]).toEqual([[plan.plan], false]);
-  expect(commandsOf(await site.plan(plan.plan))).toEqual(["cancel P", "revert P"]);
+  expect(commandsOf(await site.plan(plan.plan))).toEqual(["retry P", "cancel P", "revert P"]);
   expect((await site.api.get(`/plans/${plan.plan}/actions`)).cancel).toEqual({ allowed: true });
   expect(await lab.ok(`plan cancel ${plan.plan}`)).toBe(`c2 will no longer get the change of plan ${plan.plan}.\n`);
   expect(await lab.ok(`plan show ${plan.plan}`)).toMatch(/Change: cancelled by operator1 at \d{4}/u);

@@ -125,7 +125,7 @@ test.each([
   await lab.delete("one.yaml");
   const { text } = await lab.put();
   expect([mtuOn(device), device.configXml("running").includes("<id>7</id>")]).toEqual([after, onRemove === "keep"]);
-  expect(text.includes("With onRemove: restore")).toBe(onRemove === "delete");
+  expect(text.includes("use onRemove: restore")).toBe(onRemove === "delete");
 });
 
 test.each([
