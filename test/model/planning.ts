@@ -94,7 +94,7 @@ async function preview(trial: Trial, ask: Ask, route: string, body: object): Pro
   const scoped = trial.network.separate.scoped(ask, await proposalOf(trial, ask, view));
   const { refusal, doubt } = trial.network.predict(scoped, "per-device");
   if (refusal?.endsWith("is down") === true) return;
-  if (refusal === UNTESTED && JSON.stringify(view).includes("writeUntested")) return;
+  if (refusal === UNTESTED && JSON.stringify(view).includes("tenure device test")) return;
   if (view.kind === "failed")
     expectNone((refusal ?? doubt) === undefined && [`the preview was refused: ${view.error.message}`]);
   else expectNone(refusal !== undefined && [`plan law 5: the preview does not show that ${refusal}`]);

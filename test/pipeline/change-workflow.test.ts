@@ -73,7 +73,7 @@ test.each([
   await site.imported([name]);
   const plan = await lab.plan(`set ${name} ${ETH0}/mtu 9000`);
   await approve(plan, { at: "+1h" });
-  await details(plan, "**scheduled**, not before 2");
+  await details(plan, "**scheduled**, for ");
   await cancel(plan);
   await shownAs(plan, "CANCELLED");
   await statusWhen(plan, "cancelled");

@@ -1,4 +1,5 @@
 /** The current details of a plan's workflow, for someone who has only Temporal's UI. */
+import { DEFAULT_ZONE } from "../../plan/text/time-text.ts";
 import { workflowInfo } from "@temporalio/workflow";
 import type { ReopenedPlan, StoredPlan } from "../../contract/activities/plan.ts";
 import { planCaption } from "../../contract/attribution.ts";
@@ -45,7 +46,7 @@ export function planDetails(plan: ShownPlan, waitingFor: string | undefined): st
   const paragraphs = [heading(`Plan ${input.plan}`, captionOf(plan)), `State: **${state}** (${extentText(plan)})`];
   if (input.retry !== undefined && input.source.kind !== "procedure")
     paragraphs.push(`Retried by ${plain(input.retry.actor)} on ${counted(input.source.devices.length, "device")}`);
-  const window = state === PlanState.held ? "" : windowText(plan.window, plan.input.timing.zone);
+  const window = state === PlanState.held ? "" : windowText(plan.window, DEFAULT_ZONE);
   if (window !== "") paragraphs.push(`Approved ${window}`);
   if (waitingFor !== undefined) paragraphs.push(`Waits for ${plain(waitingFor)}`);
   if (child !== undefined) paragraphs.push(childText(plan, child));

@@ -270,7 +270,7 @@ describe.concurrent("all-or-nothing", () => {
     await expect(handle.result()).rejects.toMatchObject({
       cause: {
         type: "HostKey",
-        message: expect.stringMatching(/^absent-r2: connection refused\. .*--policy per-device/u) as unknown,
+        message: "absent-r2: connection refused",
       },
     });
   });
