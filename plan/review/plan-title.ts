@@ -114,7 +114,7 @@ function changedParameters([instance, other]: readonly PlannedInstance[]): strin
   const detail = lines.map(({ kind, text }) => (kind === "delete" ? `without ${text}` : text)).join(", ");
   if (holdsSecret([before?.parameters, after.parameters], [])) return "";
   const isComplete = lines.length > 0 && lines.every(({ kind, depth }) => kind !== "context" && depth === 1);
-  return isComplete && detail.length <= LONGEST_DETAIL && !detail.includes("{") ? ` (${detail})` : "";
+  return isComplete && detail.length <= LONGEST_DETAIL ? ` (${detail})` : "";
 }
 
 function holdsSecret(value: unknown, names: readonly string[]): boolean {

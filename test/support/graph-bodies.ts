@@ -102,16 +102,7 @@ export function commit(of: RevisionBody, key: string): CommitRequest {
   return { body: of, key, actor: "tester", cause: { kind: "import", submission: key, observation: MODULE_SET } };
 }
 
-const PLAN_HEADER = canonicalJson({
-  format: "tenure-plan/1",
-  direction: "change",
-  policy: "all-or-nothing",
-  scope: { kind: "proposal" },
-  allowUnrelated: false,
-  includeDrift: false,
-  approval: { policy: "default", approvals: 1, author: "may-approve" },
-  sections: {},
-});
+const PLAN_HEADER = '{"format":"test-header"}';
 const PLAN_CONTENTS = '{"options":{"unrelated":"refuse"},"sections":[]}';
 /** The documents that every `planRecord` names: put them first where the store is checked. */
 export const PLAN_DOCUMENTS: readonly string[] = [PLAN_HEADER, PLAN_CONTENTS];

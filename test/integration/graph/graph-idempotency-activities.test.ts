@@ -9,7 +9,7 @@ import type { GraphActivities } from "../../../contract/activities.ts";
 import type { CompiledProposal, StoredPlan } from "../../../contract/activities/plan.ts";
 import type { ObservationDocument } from "../../../contract/documents.ts";
 import type { ModuleSetDocument } from "../../../contract/module-documents.ts";
-import { canonicalJson } from "../../../graph/canonical-json.ts";
+import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
 import { type GraphStore, openStore } from "../../support/postgres/either-store.ts";
 import { createRegistry } from "../../../worker/providers.ts";
 import { PLAN_DOCUMENTS, deviceRecord, importBody, planRecord, testFolder } from "../../support/graph-bodies.ts";
@@ -41,6 +41,18 @@ interface Redelivered {
 const DECOMMISSION = { kind: "decommission", devices: ["d1"] } as const;
 
 const addDevice = (store: GraphStore) => store.putDevice({ device: deviceRecord("d1"), actor: "t", key: "add d1" });
+
+/** An approval reads the header for its requested window. */
+const HEADER = canonicalJson({
+  format: "tenure-plan/1",
+  direction: "change",
+  policy: "all-or-nothing",
+  scope: { kind: "proposal" },
+  allowUnrelated: false,
+  includeDrift: false,
+  approval: { policy: "default", approvals: 1, author: "may-approve" },
+  sections: {},
+});
 
 async function waitingPlan(store: GraphStore): Promise<void> {
   await addDevice(store);
@@ -194,9 +206,12 @@ const ACTIVITIES: Partial<Record<keyof GraphActivities, Redelivered>> = {
     records: 2,
   },
   journalApproval: {
-    prepare: waitingPlan,
+    prepare: async (store) => {
+      await store.documents.putAll([...PLAN_DOCUMENTS, HEADER]);
+      await store.putPlan({ plan: planRecord("p1", { digest: digestOf(HEADER) }), state: "waiting" });
+    },
     run: (activities) => {
-      const { digest } = planRecord("p1");
+      const digest = digestOf(HEADER);
       return activities.journalApproval({
         plan: "p1",
         approve: { digest, approver: "anna", comment: undefined, hold: "start" },
