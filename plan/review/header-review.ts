@@ -251,7 +251,8 @@ export function instanceLines(instance: PlannedInstance): readonly DiffLine[] {
 
 /** Each has the form `NAME VERSION`. */
 function definitionChange(before: string | undefined, after: string): readonly DiffLine[] {
-  const [old, next] = [before && definitionName(before), definitionName(after)];
+  const old = before && definitionName(before);
+  const next = definitionName(after);
   if (!isBuiltInKind(after)) return fieldLines("definition", old, next);
   if (old !== next) return fieldLines("kind", old, next);
   return fieldLines(`version of kind ${next}:`, before?.slice(next.length + 1), after.slice(next.length + 1));

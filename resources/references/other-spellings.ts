@@ -12,7 +12,8 @@ export function hasOtherSpelling(node: DataNode | undefined, name: string): bool
 /** A wildcard, a parent or subinterface, a part of a longer value, a port's number alone, or an abbreviation such as `Gi1/0/5`. */
 export function mayMean(value: string, name: string): boolean {
   if (value === name) return false;
-  const [text, wanted] = [value.toLowerCase().replaceAll(" ", ""), name.toLowerCase()];
+  const text = value.toLowerCase().replaceAll(" ", "");
+  const wanted = name.toLowerCase();
   if (text.includes("*") || wanted.startsWith(`${text}.`)) return true;
   const followers = text.split(wanted).slice(1);
   if (followers.some((rest) => !/^\d/u.test(rest))) return true;

@@ -21,7 +21,8 @@ export function briefLines(lines: readonly DiffLine[]): readonly DiffLine[] {
 
 /** `mtu 1500 -> 9000`. The words that both lines start with are stated once. */
 export function replacementText(before: string, after: string): string {
-  const [old, next] = [before.split(" "), after.split(" ")];
+  const old = before.split(" ");
+  const next = after.split(" ");
   const isShared = (at: number): boolean => at < Math.min(old.length, next.length) - 1 && old[at] === next[at];
   let shared = 0;
   while (isShared(shared) && !FREE_TEXT.test(old[shared - 1] ?? "")) shared += 1;
