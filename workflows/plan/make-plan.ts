@@ -11,6 +11,7 @@ import type { PlanRun } from "./plan-run.ts";
 import { type List, headOf, isStored } from "../../contract/list.ts";
 import { type PlannedDevices, type UnreadDevice, groupPlanned } from "../../contract/planned-devices.ts";
 import { readEach } from "../read/read-devices.ts";
+import { sortNaturally } from "../../model/natural-order.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 
 export interface MadePlan {
@@ -30,7 +31,7 @@ export async function makePlan(run: PlanRun, draft?: true): Promise<MadePlan> {
     run,
     input.source,
   );
-  const [silent] = headOf(unreachable);
+  const [silent] = byName(unreachable);
   if (silent !== undefined && options.policy === "all-or-nothing")
     throw unreachableFailure(silent, unreachable, sections.length > 0 && mayBePerDevice(source, options));
   if (sections.length === 0 && silent !== undefined)
@@ -78,8 +79,12 @@ const PER_DEVICE =
   "To change the other devices now, and these when they return, repeat the command with --policy per-device";
 const NAMED_DEVICES = 20;
 
+function byName(devices: List<UnreadDevice>): readonly UnreadDevice[] {
+  return sortNaturally(headOf(devices), ({ name }) => name);
+}
+
 function unreachableFailure(first: UnreadDevice, all: List<UnreadDevice>, hasAlternative: boolean): ApplicationFailure {
-  const names = headOf(all).map(({ name }) => name);
+  const names = byName(all).map(({ name }) => name);
   const which =
     all.length === 1 ? "" : `${String(all.length)} devices are unreachable: ${namesText(names, NAMED_DEVICES)}. `;
   return ApplicationFailure.nonRetryable(
@@ -93,6 +98,7 @@ function mayBePerDevice(source: Source, { preview, step }: PlanOptions): boolean
   if (source.kind !== "change" || (preview ?? step) !== undefined) return false;
   return source.submission?.kind !== "put" || source.submission.adopt !== true;
 }
+
 type ReadPlan = PlannedDevices & Pick<PlanJob, "direction" | "paths" | "proposal"> & { readonly source: Source };
 
 /** A repair never blocks a change: if a device cannot be read, the plan is made again without the repairs on it. */
