@@ -15,18 +15,22 @@ const parsed = new LRUCache<string, object>({
 });
 const reading = new Map<string, Promise<object>>();
 
-/** The parsed JSON document. All callers get the same object. */
-export async function sharedDocument<T extends object>(read: ReadDocument, digest: string): Promise<T> {
+/** The parsed JSON document. All callers get the same object, so all must give the same `parse` for it. */
+export async function sharedDocument<T extends object>(
+  read: ReadDocument,
+  digest: string,
+  parse: (text: string) => T = JSON.parse,
+): Promise<T> {
   const known = parsed.get(digest);
   if (known !== undefined) return known as T;
-  const loading = reading.get(digest) ?? load(read, digest).finally(() => reading.delete(digest));
+  const loading = reading.get(digest) ?? load(read, digest, parse).finally(() => reading.delete(digest));
   reading.set(digest, loading);
   return (await loading) as T;
 }
 
-async function load(read: ReadDocument, digest: string): Promise<object> {
+async function load(read: ReadDocument, digest: string, parse: (text: string) => object): Promise<object> {
   const text = await read(digest);
-  const value = JSON.parse(text) as object;
+  const value = parse(text);
   // A plan needs a few documents at once, however large they are.
   if (text.length >= MIN_CHARACTERS)
     parsed.set(digest, value, { size: countedBytes("sharedDocuments", text.length, 4) });

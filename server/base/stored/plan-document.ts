@@ -1,6 +1,7 @@
 import type { PlanHeader, PlanSection } from "../../../plan/documents/plan-document.ts";
 import { parseHeaderDocument } from "../../../plan/documents/read-document.ts";
 import { must } from "../../../graph/documents/typed-documents.ts";
+import { sharedDocument } from "../../../graph/documents/shared-documents.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { type SectionCounts, countSection } from "../../../plan/text/plan-remarks.ts";
 import type { CacheContext, CacheKind } from "../caches.ts";
@@ -10,9 +11,10 @@ import type { CheckedSection, StoredSection } from "./large/plan-jobs.ts";
 import { cacheBytes, countedBytes, expiresAfter } from "../../../runtime/cache-budget.ts";
 
 /** The document store has verified the digest. */
-export async function readHeader(store: GraphStore, digest: string): Promise<PlanHeader> {
-  const text = await store.documents.getText(digest);
-  return must("plan header", parseHeaderDocument(text, { expected: digest, actual: digest }));
+export function readHeader(store: GraphStore, digest: string): Promise<PlanHeader> {
+  const parse = (text: string): PlanHeader =>
+    must("plan header", parseHeaderDocument(text, { expected: digest, actual: digest }));
+  return sharedDocument((each) => store.documents.getText(each), digest, parse);
 }
 
 /** Planning and applying read a section about ten times. */
