@@ -96,6 +96,8 @@ export interface GraphStore extends StoreReads, StoreWrites {
   readonly running: RunningHistory;
   /** The transitions of a plan after record `after`. It may read journal files, so cache the result. */
   planHistory(view: PlanView, after: number): Promise<PlanHistory>;
+  /** Waits until the graph has the writes that have begun. The journal and the audit log have them a moment earlier. */
+  settled(): Promise<void>;
   /** Tells a second opener where the API of this owner answers. */
   announce(api: string): Promise<void>;
   /** Invariants that do not hold; none when all is well. */
@@ -225,7 +227,8 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       opened: availability.opened,
       isUnresolved: (device) => transactions.unresolved(device) !== undefined,
     });
-    closers.push(() => exclusive(() => Promise.resolve()));
+    const settled = (): Promise<void> => exclusive(() => Promise.resolve());
+    closers.push(settled);
     const sealedDocuments = openSealedDocuments(paths.sealedDocuments, files);
     /** Whoever reads the whole journal or changes its files takes its turn. */
     const upkeep = createMutex();
@@ -266,6 +269,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       audit,
       running,
       planHistory: (view, after) => planHistory(journal, view, after),
+      settled,
       announce: (api) => claim.announce(api),
       check: () =>
         upkeep.run(async () => [

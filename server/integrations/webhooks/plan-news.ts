@@ -1,5 +1,4 @@
 /** Reads what an event says about a plan and its change. */
-import { setTimeout as pause } from "node:timers/promises";
 import type { AuditEntry } from "../../../contract/api/identity/views.ts";
 import { shownTitle } from "../../../contract/attribution.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
@@ -57,16 +56,11 @@ export async function readPlanNews(context: RequestContext, entry: AuditEntry): 
   });
 }
 
-const CATCH_UP = { withinMs: 60_000, looks: 100, pauseMs: 50 } as const;
-
-/** The audit log has the entry of a new plan a moment before the graph has the plan. */
-async function planOf(store: GraphStore, { subject = "", time }: AuditEntry): Promise<PlanView | undefined> {
-  const looks = Math.abs(Date.now() - Date.parse(time)) < CATCH_UP.withinMs ? CATCH_UP.looks : 1;
-  for (let look = 1; ; look += 1) {
-    const view = await store.plan(subject);
-    if (view !== undefined || look === looks) return view;
-    await pause(CATCH_UP.pauseMs);
-  }
+async function planOf(store: GraphStore, { subject = "" }: AuditEntry): Promise<PlanView | undefined> {
+  const view = await store.plan(subject);
+  if (view !== undefined) return view;
+  await store.settled();
+  return store.plan(subject);
 }
 
 async function newsOf(context: RequestContext, view: PlanView, entry: AuditEntry): Promise<PlanNews> {

@@ -8,7 +8,7 @@ import { realFiles } from "../../../graph/disk/files.ts";
 import { openStore } from "../../../graph/store.ts";
 import { importDevice } from "../../support/api-lab.ts";
 import { openTestApi } from "../../support/api-server.ts";
-import { testFolder } from "../../support/graph-bodies.ts";
+import { PLAN_DOCUMENTS, planRecord, testFolder } from "../../support/graph-bodies.ts";
 import { openApiWithUsers } from "../../support/identity/api-with-users.ts";
 
 test("users and audit entries survive a prune, a backup and a restore, each exactly once", async () => {
@@ -62,6 +62,21 @@ test("the log spans files, drops a torn last line, and check finds a changed ent
   const first = join(access, "audit-000000.jsonl");
   writeFileSync(first, readFileSync(first, "utf8").replace("approve", "reject"));
   expect((await api.cli("check")).out).toContain("line 1 of the audit log");
+});
+
+test("a plan that the log names can be read once the store has settled", async () => {
+  const store = await openStore({ dataFolder: testFolder(), reserveBytes: 0 });
+  onTestFinished(() => store.close());
+  for (const text of PLAN_DOCUMENTS) await store.documents.put(text);
+
+  const written = store.putPlan({ plan: planRecord("p-aaaaaaaa"), state: "waiting" });
+  const before = store.journal.last.n;
+  while (store.journal.last.n === before) await Promise.race([written, new Promise(setImmediate)]);
+  await store.settled();
+
+  expect(await store.plan("p-aaaaaaaa")).toMatchObject({ state: "waiting" });
+  expect(await store.audit.after(0)).toContainEqual(expect.objectContaining({ subject: "p-aaaaaaaa" }));
+  await written;
 });
 
 test("callers without a credential cannot flood the log", async () => {
