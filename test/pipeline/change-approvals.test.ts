@@ -64,9 +64,10 @@ describe("a team with users", () => {
     await as("reviewer1", approvalIn(await request(`set b ${ETH0}/mtu 1400`)));
     const again = await as("reviewer1", approvalIn(first));
     expect(again).toMatchObject({ code: 4, out: expect.stringContaining("needs approval again") });
+    expect(again.out).toContain("eth0 mtu: approved nothing -> 9000, now 1400 -> 9000");
     expect(await as("reviewer2", approvalIn(first))).toMatchObject({
       code: 1,
-      text: expect.stringContaining("no longer the one"),
+      text: expect.stringMatching(/no longer the one.*now 1400 -> 9000/u),
     });
     expect(mtuOn(device)).toBe("1400");
     expect((await as("reviewer1", approvalIn(again.out))).code).toBe(0);

@@ -1,7 +1,8 @@
 /** The digest that a pull request shows, and whether a review of one plan covers another. */
 import { jsonDigest } from "../../base/json-digest.ts";
 import { type PartsContext, changeParts } from "../../delivery/plans/carry/change-parts.ts";
-import { type ChangeParts, changeDifferences } from "../../delivery/plans/carry/compare-changes.ts";
+import type { ChangeParts } from "../../delivery/plans/carry/compare-changes.ts";
+import { explainedDifferences } from "../../delivery/plans/carry/explain-differences.ts";
 import { unlessPruned } from "../../base/stored/stored-plan.ts";
 import type { CiContext } from "./ci-context.ts";
 import type { CiJob, JobPlan } from "./ci-log.ts";
@@ -45,7 +46,7 @@ export async function differencesFromShown(
   if (shown === undefined || parts === undefined) return ["the reviewed plan is no longer stored, so review it again"];
   return [
     ...(shown.permissions === own.permissions ? [] : ["it has other options"]),
-    ...changeDifferences(parts, await partsOf(context, plan)),
+    ...(await explainedDifferences(context.store, parts, await partsOf(context, plan))),
   ];
 }
 

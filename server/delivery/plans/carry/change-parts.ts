@@ -24,7 +24,7 @@ export type PartsContext = Pick<ServerContext, "store" | "caches" | "schemaOf">;
 
 const PARTS: CacheKind<ChangeParts> = {
   name: "change-parts",
-  bytes: ({ devices, affected }) => 2000 + 600 * devices.size + 200 * affected.size,
+  bytes: ({ devices, affected }) => 2000 + 750 * devices.size + 200 * affected.size,
 };
 
 /** The digests of a plan's header and contents. The preview of a pull request by an earlier release has only the first. */
@@ -72,7 +72,7 @@ async function partsOf(context: PartsContext, plan: PlanDocuments, compared: Com
   const terms = Object.entries(common).filter(([, value]) => value !== undefined);
   return {
     common: new Map(terms.map(([name, value]) => [name, jsonDigest([value])])),
-    devices: await deviceParts(context, plan, body, compared),
+    ...(await deviceParts(context, plan, body, compared)),
     rollout: header.rollout,
     affected: new Map(header.affected?.map((each) => [each.service, jsonDigest(withoutAdvice(each))])),
   };
@@ -120,11 +120,13 @@ async function deviceParts(
   plan: PlanDocuments,
   body: RevisionBody | undefined,
   compared: Compared,
-): Promise<ChangeParts["devices"]> {
+): Promise<Pick<ChangeParts, "devices" | "sections">> {
   const written = body?.devices.filter(changesDevice) ?? [];
   const parts = new Map<string, DevicePart>();
+  const sections = new Map<string, string>();
   for (const digest of Object.values(plan.header.sections)) {
     const section = compared(await readSection(context.store, digest));
+    sections.set(section.device, digest);
     const [writes] = entriesFor(written, [section.device]);
     if (writes !== undefined || !isIdle(section)) parts.set(section.device, await readPart(context, section, writes));
   }
@@ -139,7 +141,7 @@ async function deviceParts(
       risks: shown ?? [],
     });
   }
-  return parts;
+  return { devices: parts, sections };
 }
 
 export async function readPart(

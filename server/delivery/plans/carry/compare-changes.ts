@@ -18,6 +18,8 @@ export interface ChangeParts {
   readonly common: ReadonlyMap<string, string>;
   /** By id. A device on which nothing changes has no part. */
   readonly devices: ReadonlyMap<string, DevicePart>;
+  /** The stored sections, by device id. They are not compared, but explain a difference. */
+  readonly sections: ReadonlyMap<string, string>;
   readonly rollout: Rollout | undefined;
   /** Digests of the new status of each service whose status changes, by name. */
   readonly affected: ReadonlyMap<string, string>;
@@ -34,6 +36,7 @@ export interface DevicePart {
   readonly risks: readonly string[];
 }
 
+const SHOWN_EFFECTS = 2;
 const OTHER_SERVICES = "it changes other services or definitions";
 const OTHER_APPROVALS = "it needs other approvals";
 const COMMON_TEXTS: Readonly<Record<string, string>> = {
@@ -49,8 +52,12 @@ const COMMON_TEXTS: Readonly<Record<string, string>> = {
   notices: "it has other warnings",
 };
 
-/** One sentence for each way in which `now` differs. They quote no configuration. */
-export function changeDifferences(approved: ChangeParts, now: ChangeParts): readonly string[] {
+/** One sentence for each way in which `now` differs. `details` has more exact ones for some devices, by id. */
+export function changeDifferences(
+  approved: ChangeParts,
+  now: ChangeParts,
+  details: ReadonlyMap<string, string> = new Map(),
+): readonly string[] {
   const terms = differingKeys(approved.common, now.common)
     .filter((name) => name !== "rollout" || !keepsRollout(approved.rollout, now.rollout))
     .map((name) => termDifference(name, approved, now));
@@ -59,7 +66,7 @@ export function changeDifferences(approved: ChangeParts, now: ChangeParts): read
     const before = approved.devices.get(id);
     const after = now.devices.get(id);
     const difference = partDifference(before, after);
-    if (difference !== undefined) appendTo(devices, difference, (after ?? before)?.name ?? id);
+    if (difference !== undefined) appendTo(devices, details.get(id) ?? difference, (after ?? before)?.name ?? id);
   }
   return [...new Set(terms), ...[...devices].map(([text, names]) => `${namesText(names)}: ${text}`)];
 }
@@ -74,11 +81,12 @@ export function partDifference(approved: DevicePart | undefined, now: DevicePart
   if (now === undefined) return "the approved change is no longer planned";
   if (approved.desired !== now.desired) return "the desired configuration changes in another way";
   if (approved.read === now.read) return undefined;
-  if (approved.read !== undefined && now.read !== undefined) return "the operations, old values or effects differ";
+  if (approved.read !== undefined && now.read !== undefined) return "the operations or their effects have changed";
   if (now.read === undefined)
     return approved.isPredicted ? undefined : "not read, and the approved operations depended on a read";
   if (!approved.isPredicted || !now.isPredicted) return "the operations differ from those shown from desired state";
-  return now.risks.every((risk) => approved.risks.includes(risk)) ? undefined : "the read shows further effects";
+  const further = now.risks.filter((risk) => !approved.risks.includes(risk));
+  return further.length === 0 ? undefined : `the read shows further effects: ${namesText(further, SHOWN_EFFECTS)}`;
 }
 
 function differingKeys(a: ReadonlyMap<string, string>, b: ReadonlyMap<string, string>): readonly string[] {

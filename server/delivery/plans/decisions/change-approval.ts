@@ -12,7 +12,7 @@ import type { ServerContext } from "../../../inventory/server-context.ts";
 import { restrictedDevices } from "../../calendars/restrictions.ts";
 import { allowedSpan, planSchedule, separateSlots } from "../../calendars/schedule.ts";
 import { changeParts } from "../carry/change-parts.ts";
-import { changeDifferences } from "../carry/compare-changes.ts";
+import { explainedDifferences } from "../carry/explain-differences.ts";
 
 const LIFETIME_MS = 7 * 86_400_000;
 
@@ -76,7 +76,8 @@ export async function digestForChange(context: ServerContext, { plan }: PlanView
     .refreshed(plan)
     .find((each) => each.plan.digest.startsWith(reviewed));
   if (earlier === undefined || (await whyNotLasting(context, plan)) !== undefined) return reviewed;
-  const differences = changeDifferences(await changeParts(context, earlier.plan), await changeParts(context, plan));
+  const shown = await changeParts(context, earlier.plan);
+  const differences = await explainedDifferences(context.store, shown, await changeParts(context, plan));
   if (differences.length === 0) return plan.digest;
   const message = `the change is no longer the one of plan ${earlier.plan.plan}: ${differences.join("; ")}`;
   throw conflict("wrong-digest", message, `review it again: tenure plan show ${plan.plan}`);

@@ -8,7 +8,8 @@ import type { ApprovalWindow } from "../../../../plan/approval/approval-window.t
 import { type StepLink, isUndoDue } from "../../../../plan/procedure/steps.ts";
 import { reasonsLine } from "../../../../plan/review/reason.ts";
 import { stepParts } from "../../plans/carry/change-parts.ts";
-import { type ChangeParts, changeDifferences } from "../../plans/carry/compare-changes.ts";
+import type { ChangeParts } from "../../plans/carry/compare-changes.ts";
+import { explainedDifferences } from "../../plans/carry/explain-differences.ts";
 import { presentApprovals } from "../../plans/decisions/approver-standing.ts";
 import { planWindow } from "../../../base/stored/stored-plan.ts";
 import type { ServerContext } from "../../../inventory/server-context.ts";
@@ -41,7 +42,8 @@ export async function stepDifferences(
   now: string,
   compared: (parts: ChangeParts) => ChangeParts = (parts) => parts,
 ): Promise<readonly string[]> {
-  return changeDifferences(compared(await stepParts(context, reviewed)), compared(await stepParts(context, now)));
+  const approved = compared(await stepParts(context, reviewed));
+  return explainedDifferences(context.store, approved, compared(await stepParts(context, now)));
 }
 
 /** A changed policy does not stop an undo whose approvals still meet it. The store checks that they do. */
