@@ -1,4 +1,4 @@
-/** The report of a period: each write to a device, and each out-of-band change. Times are ISO 8601, UTC. */
+/** The report of a period: each write to a device, each out-of-band change and its acceptance. Times are ISO 8601, UTC. */
 
 export const REPORT_OUTCOMES = [
   "applied",
@@ -9,6 +9,7 @@ export const REPORT_OUTCOMES = [
   "unknown",
   "applying",
   "out-of-band",
+  "accepted",
 ] as const;
 export type ReportOutcome = (typeof REPORT_OUTCOMES)[number];
 

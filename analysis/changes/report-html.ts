@@ -13,6 +13,7 @@ const STYLES: Readonly<Record<ReportOutcome, string>> = {
   unknown: "fail",
   applying: "",
   "out-of-band": "fail",
+  accepted: "",
 };
 
 export function changeReportHtml(report: ChangeReport, zone: string): string {

@@ -2,11 +2,13 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { detailLine } from "../../server/delivery/reports/device-writes.ts";
 import { eventually } from "../support/eventually.ts";
 import { interfaceXml, mtuOn, startSite } from "../support/pipeline-site.ts";
 import { CONFIRM, ETH0, UNDRAIN, drain, mtu, procedureLab, refuseMtu } from "../support/procedure-lab.ts";
 
-let site, lab;
+let site;
+let lab;
 beforeAll(async () => {
   site = await startSite({ skipsPauses: true });
   lab = procedureLab(site);
@@ -18,7 +20,7 @@ const rowsOf = async (selector) => JSON.parse(await lab.ok(`changes ${selector} 
 const brief = (rows) => rows.map(({ devices, outcome }) => `${devices.join("+")} ${outcome}`);
 const unfinished = async (selector) => JSON.parse(await lab.ok(`changes ${selector} --json`)).changes;
 
-test("a change, out-of-band edits, a restore and an enforcing plan are reported, but no accepted drift", async () => {
+test("a change, out-of-band edits, a restore, an enforcing plan and accepted drift are reported", async () => {
   const [device] = await site.imported(["a1", "a2"]);
   const edit = async (text) => {
     device.edit(interfaceXml("eth1", `<description>${text}</description>`));
@@ -31,20 +33,23 @@ test("a change, out-of-band edits, a restore and an enforcing plan are reported,
   await edit("second");
   await lab.apply("plan create --device a*");
   await edit("third");
-  await lab.apply("plan create --device a1 --direction accept");
+  await lab.apply("plan create --device a* --direction accept --comment INC-1");
 
   const rows = await rowsOf("a*");
   const undone = ["a1 out-of-band", "a1 applied"];
-  expect(brief(rows)).toEqual(["a1+a2 applied", ...undone, ...undone, "a1 out-of-band"]);
+  expect(brief(rows)).toEqual(["a1+a2 applied", ...undone, ...undone, "a1 out-of-band", "a1 accepted"]);
   const people = { author: "operator1", approvers: ["alice"] };
   expect(rows[0]).toMatchObject({ change: plan.plan, title: "Jumbo", ticket: "CHG-1", ...people });
+  expect(rows.at(-1)).toMatchObject({ title: "accept drift", ticket: "INC-1", ...people });
   expect(rows[1]).toMatchObject({ title: "1 line added (version 3)", version: 3, approvers: [] });
   expect(brief(await rowsOf("a2"))).toEqual(["a2 applied"]);
   const between = await site.api.get("/change-report", { selector: "a1", since: rows[1].time, until: rows[3].time });
   expect(between.rows).toEqual(rows.slice(1, 3));
   expect(between.gaps).toMatchObject([{ code: "found-later" }]);
   const text = await lab.ok("changes a* --since 1h");
-  expect(text).toMatch(/a1, a2 +Jumbo +CHG-1 +operator1 +alice +applied\n[^]*: 3 applied, 3 out of band\./u);
+  expect(text).toMatch(
+    /a1, a2 +Jumbo +CHG-1 +operator1 +alice +applied\n[^]*: 3 applied, 3 out of band, 1 accepted\./u,
+  );
   expect(text).not.toContain("Incomplete");
   expect(await unfinished("a*")).toEqual([]);
 });
@@ -85,14 +90,43 @@ test("a device that was down gets one row of the same change when it returns", a
   await approve(plan, { carry: true });
   await site.planWhen(plan.plan, ({ state }) => state === "partial");
   expect(await lab.ok("changes c2")).toMatch(/pending +c1, c2 +Jumbo +CHG-2 +operator1 +on c2/u);
+  expect(brief(await rowsOf("c2"))).toEqual(["c2 not-applied"]);
   await late.setNetwork("reachable");
   await site.drift(["c2"]);
   await site.planWhen(plan.plan, ({ state }) => state === "applied");
 
   const rows = await rowsOf("c*");
-  expect(brief(rows).sort()).toEqual(["c1 applied", "c2 applied", "c2 not-applied"]);
+  expect(brief(rows).sort()).toEqual(["c1 applied", "c2 applied"]);
   const request = { change: plan.plan, title: "Jumbo", ticket: "CHG-2", author: "operator1", approvers: ["alice"] };
-  expect(rows).toMatchObject([request, request, request]);
+  expect(rows).toMatchObject([request, request]);
+});
+
+test("a change that Tenure planned again has one row, and a conflict names its device once", async () => {
+  await site.imported(["h1"]);
+  const first = await lab.plan(`set h1 ${ETH0}/mtu 9000`);
+  const unrelated = await lab.plan("set h1 /system/contact noc");
+  const rival = await lab.plan(`set h1 ${ETH0}/mtu 1400`);
+  await site.apply(first);
+  await approve(unrelated, { change: true });
+  await site.planWhen(unrelated.plan, ({ change }) => change.status === "applied");
+  await approve(rival, { change: true });
+  await site.planWhen(rival.plan, ({ change }) => change.status === "needs-approval");
+
+  expect(await rowsOf("h1")).toMatchObject([
+    { change: first.plan, outcome: "applied" },
+    { change: unrelated.plan, outcome: "applied" },
+    { change: rival.plan, outcome: "not-applied", detail: expect.stringMatching(/^\/.*mtu/u) },
+  ]);
+});
+
+test.for([
+  ["r1: timed out; r1 /system: changed", ["r1"], 1, "timed out; /system: changed"],
+  ["r1 is paused", ["r1"], 1, "r1 is paused"],
+  ["r1: timed out", ["r1"], 2, "r1: timed out"],
+  ["r10: timed out", ["r1"], 2, "r1: r10: timed out"],
+  ["timed out", ["r1", "r2"], 2, "timed out"],
+])("the detail %j of %j in a row of %i devices is %j", ([message, names, total, line]) => {
+  expect(detailLine(message, names, total)).toBe(line);
 });
 
 test("each step of a procedure and each way back is a row of its change", async () => {
@@ -124,11 +158,9 @@ test("a device test is one row", async () => {
 
 test("unfinished changes are listed by status, each with what it waits for", async () => {
   await site.imported(["f1", "f2", "f3"]);
-  const [held, timed, waiting] = [
-    await lab.plan(`set f1 ${ETH0}/mtu 9000`),
-    await lab.plan(`set f2 ${ETH0}/mtu 9000`),
-    await lab.plan(`set f3 ${ETH0}/mtu 9000`),
-  ];
+  const held = await lab.plan(`set f1 ${ETH0}/mtu 9000`);
+  const timed = await lab.plan(`set f2 ${ETH0}/mtu 9000`);
+  const waiting = await lab.plan(`set f3 ${ETH0}/mtu 9000`);
   await approve(held, { hold: "hold" });
   await approve(timed, { at: "+1h", until: "+2h" });
   expect(await unfinished("f*")).toMatchObject([

@@ -3,6 +3,7 @@ import type { ReportOutcome } from "../../../analysis/changes/change-report.ts";
 import { type DeviceOutcomeKind, PlanState } from "../../../contract/plan-state.ts";
 import type { TransactionRecord } from "../../../contract/transaction-record.ts";
 import type { OutcomeView } from "../../../graph/reads.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
 
 /** What one run of a plan did to one device. */
 export interface DeviceWrite {
@@ -94,4 +95,22 @@ export function groupWrites(writes: readonly DeviceWrite[]): readonly WriteGroup
     }
   }
   return groups;
+}
+
+/** The message of some devices in a row of `total`. It names a device once, and not at all if the row has only that one. */
+export function detailLine(message: string, names: readonly string[], total: number): string {
+  const [first = ""] = names;
+  if (total === 1)
+    return message
+      .split("; ")
+      .map((part) => withoutName(part, first))
+      .join("; ");
+  const isNamed = names.some((name) => message.startsWith(`${name}: `) || message.startsWith(`${name} `));
+  return isNamed || names.length === total ? message : `${namesText(names)}: ${message}`;
+}
+
+/** `r1: timed out` and `r1 /system: changed` lose the name. `r1 is paused` keeps it. */
+function withoutName(text: string, name: string): string {
+  const hasPrefix = text.startsWith(`${name}: `) || text.startsWith(`${name} /`);
+  return hasPrefix ? text.slice(name.length + 1).trimStart() : text;
 }

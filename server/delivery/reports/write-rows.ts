@@ -3,17 +3,17 @@ import type { ReportRow } from "../../../analysis/changes/change-report.ts";
 import { batches } from "../../../graph/database/batches.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import type { PlanLookup } from "../../../graph/plans/plan-index.ts";
-import type { PlanView } from "../../../graph/reads.ts";
+import type { ApprovalView, PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { getOrCreate } from "../../../model/grouped.ts";
 import { compareNames } from "../../../plan/review/device-ranges.ts";
-import { namesText } from "../../../plan/text/value-text.ts";
 import { breathe } from "../../../runtime/in-turns.ts";
 import type { CacheContext } from "../../base/caches.ts";
 import { inGroups } from "../../base/in-groups.ts";
 import { planCredit } from "../../base/stored/plan-credit.ts";
-import { planContents, unlessPruned } from "../../base/stored/stored-plan.ts";
-import { type DeviceWrite, type WriteGroup, deviceWrites, groupWrites } from "./device-writes.ts";
+import { changesDevice } from "../../base/stored/plan-scope.ts";
+import { planContents, revisionBody, unlessPruned } from "../../base/stored/stored-plan.ts";
+import { type DeviceWrite, type WriteGroup, detailLine, deviceWrites, groupWrites } from "./device-writes.ts";
 import { type Period, isWithin } from "./period.ts";
 
 export interface WriteSearch {
@@ -61,13 +61,13 @@ function mayHaveRun(index: PlanLookup, { plan, opened, latest, changed }: PlanVi
   return newest.last > changed || Date.parse(latest.time) >= period.since;
 }
 
-/** No row if the plan had nothing to write to these devices. */
+/** No row if the plan had nothing to write to these devices, or to accept from them. */
 async function rowOf(context: CacheContext, group: WriteGroup, names: WriteSearch["names"]): Promise<ReportRow | []> {
   const [{ plan, time, outcome }] = group;
   const view = await context.store.plan(plan);
-  if (view === undefined || view.plan.direction === "accept") return [];
-  const unchanged = await unchangedDevices(context.store, view.plan);
-  const writes = group.filter(({ device }) => !unchanged.has(device));
+  if (view === undefined) return [];
+  const accepts = view.plan.direction === "accept";
+  const writes = await (accepts ? acceptances : attemptedWrites)(context.store, view.plan, group);
   if (writes.length === 0) return [];
   const named = writes.map((write) => ({ ...write, device: names.get(write.device) ?? write.device }));
   named.sort((a, b) => compareNames(a.device, b.device));
@@ -75,7 +75,7 @@ async function rowOf(context: CacheContext, group: WriteGroup, names: WriteSearc
   return {
     time: new Date(time).toISOString(),
     devices: named.map(({ device }) => device),
-    outcome,
+    outcome: accepts ? "accepted" : outcome,
     detail: detailOf(named),
     ...credit,
     ticket: comment,
@@ -83,6 +83,40 @@ async function rowOf(context: CacheContext, group: WriteGroup, names: WriteSearc
     commit: commit?.id,
     pullRequest: commit?.pullRequest?.url,
   };
+}
+
+async function acceptances(store: GraphStore, plan: PlanRecord, group: WriteGroup): Promise<readonly DeviceWrite[]> {
+  const applied = group.filter(({ outcome }) => outcome === "applied");
+  const body = await unlessPruned(revisionBody(store, plan.body));
+  if (body === undefined) return applied;
+  const drifted = new Set(body.devices.filter(changesDevice).map(({ device }) => device));
+  return applied.filter(({ device }) => drifted.has(device));
+}
+
+/** A write that was not sent is left out if Tenure has gone on in another plan, which then has the row. */
+async function attemptedWrites(
+  store: GraphStore,
+  plan: PlanRecord,
+  group: WriteGroup,
+): Promise<readonly DeviceWrite[]> {
+  const unchanged = await unchangedDevices(store, plan);
+  const writes = group.filter(({ device }) => !unchanged.has(device));
+  if (group[0].outcome !== "not-applied") return writes;
+  const successors = continuingPlans(await store.planIndex(), plan);
+  if (successors.some(({ lateDevice }) => lateDevice === undefined)) return [];
+  const continued = new Set(successors.map(({ lateDevice }) => lateDevice));
+  return writes.filter(({ device }) => !continued.has(device));
+}
+
+/** The later plans that Tenure made, and that got this one's approvals. Those of a late device all follow the partial plan. */
+function continuingPlans(index: PlanLookup, { plan, lateDevice, follows = plan }: PlanRecord): readonly PlanRecord[] {
+  const followers = index.refreshes(lateDevice === undefined ? plan : follows).map((view) => view.plan);
+  const later = followers.slice(followers.findIndex((each) => each.plan === plan) + 1);
+  return later.filter((each) => index.approvals(each.plan).some(isCarried));
+}
+
+function isCarried(entry: ApprovalView): boolean {
+  return entry.kind === "approval" && entry.carriedFrom !== undefined;
 }
 
 /** The devices that the plan only reads. Without its documents, any device may have been written. */
@@ -97,9 +131,7 @@ function detailOf(writes: readonly DeviceWrite[]): string | undefined {
   for (const { device, message } of writes)
     if (message !== undefined) getOrCreate(byMessage, message, () => []).push(device);
   const sorted = [...byMessage].sort(([a, ofA], [b, ofB]) => ofA.length - ofB.length || b.length - a.length);
-  const lines = sorted.map(([message, devices]) =>
-    devices.length === writes.length ? message : `${namesText(devices)}: ${message}`,
-  );
+  const lines = sorted.map(([message, devices]) => detailLine(message, devices, writes.length));
   const more = lines.length > SHOWN_MESSAGES ? [`and ${String(lines.length - SHOWN_MESSAGES)} more`] : [];
   return [...lines.slice(0, SHOWN_MESSAGES), ...more].join("; ") || undefined;
 }
