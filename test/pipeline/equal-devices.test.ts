@@ -6,7 +6,8 @@ import { commandLine, linesService } from "../support/cli/lab.ts";
 import { LOGIN, startSite } from "../support/pipeline-site.ts";
 
 const LINE = "ntp server 192.0.2.8";
-let site, cli;
+let site;
+let cli;
 
 beforeAll(async () => {
   site = await startSite({ skipsPauses: true });
@@ -53,7 +54,8 @@ test("the refusal of a first change prints the command that tests one switch of 
 });
 
 test("another release, another commit class, an unknown model and a failed test are not covered", async () => {
-  const [tested, failing] = [await added("b1", "B"), await added("b2", "B")];
+  const tested = await added("b1", "B");
+  const failing = await added("b2", "B");
   await added("b3", "B");
   await added("release", "B", { release: "15.2(7)E9" });
   await added("timer", "B", { more: "archive\n path flash:archive\n" });

@@ -67,7 +67,8 @@ test("a pull request's change names its author and title, also in versions that 
 
 test("text from users and devices stays text in every form, and times are in the team's zone", async () => {
   const { api, written, version } = await open({ timeZone: "Asia/Kolkata" });
-  const [title, comment] = ['=HYPERLINK("x")<script>', "@SUM(1)\n\u001b[2J</td>"];
+  const title = '=HYPERLINK("x")<script>';
+  const comment = "@SUM(1)\n\u001b[2J</td>";
   await written("p-1", { options: { title, comment } });
   await version(0.5);
   await version(0, { author: { kind: "device", user: "+cmd<img src=x>" } });
