@@ -68,9 +68,11 @@ export function createDeviceReadActivities(services: DeviceReadOptions): DeviceR
   ): Promise<PlannedSection> {
     const access = { address: connection.address, localAddress: connection.localAddress, ...login };
     const write = writeOf(wish.target.device, connection, knowledge.profile);
+    const saveMethod = writeTraits(connection, knowledge.profile)?.save ?? "none";
     return compute("comparing the configurations", () =>
       makeSection({
         ...wish,
+        saveMethod,
         observed: { ...wish.observed, tree: wish.observed.treeOf() },
         knowledge,
         access,

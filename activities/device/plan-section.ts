@@ -3,7 +3,12 @@ import type { ChecksDocument, OwnersDocument, ProposalDocument, WishDocument } f
 import { renderGoal } from "../../codec/device-goal.ts";
 import { type InstancePath, isInSubtree } from "../../model/path.ts";
 import type { DataTree } from "../../model/tree.ts";
-import { type PlanSection, planSection, sectionDocument } from "../../plan/documents/plan-document.ts";
+import {
+  type PlanSection,
+  type SectionEffect,
+  planSection,
+  sectionDocument,
+} from "../../plan/documents/plan-document.ts";
 import { isUndecided } from "../../plan/finding.ts";
 import { instancesAt } from "../../plan/narrow.ts";
 import { type DevicePlan, planDevice } from "../../plan/section/plan-device.ts";
@@ -315,7 +320,7 @@ async function storeSection(
     operations,
     ...(cli && { cli }),
     ...(credentials && { credentials }),
-    effects: [...loginEffects, ...plan.effects, ...effects],
+    effects: [...loginEffects, ...plan.effects, ...effects, ...unsavedEffects(request, plan)],
     ...sectionChecks(assigned, {
       schema: observed.tree.schema,
       profile: request.knowledge.profile,
@@ -329,6 +334,15 @@ async function storeSection(
   });
   const complete = withLines(section, request, plan);
   return documents.put(sectionDocument(request.options.earlyFormat === undefined ? complete : earlySection(complete)));
+}
+
+/** Accepting drift sends nothing, not even a save. Tenure cannot tell whether the person at the device has saved. */
+function unsavedEffects({ saveMethod, target }: SectionRequest, { accepted }: DevicePlan): readonly SectionEffect[] {
+  const { put = [], remove = [] } = accepted?.change ?? {};
+  if (saveMethod === "by-commit" || put.length + remove.length === 0) return [];
+  const remedy = saveMethod === "none" ? "Save it on the device" : `Run: tenure device save ${target.device.name}`;
+  const message = `accepting does not save the change, so a reboot may lose it. ${remedy}`;
+  return [{ kind: "unsaved", message, operations: [] }];
 }
 
 async function loginOf(request: SectionRequest, { operations, expected }: DevicePlan): Promise<PlannedLogin> {

@@ -1,4 +1,5 @@
 /** What a worker knows when it plans one device, or checks it for drift. */
+import type { SaveMethod } from "../../plan/device/profile/write-rules.ts";
 import type { PlanTarget } from "../../contract/activities/observation.ts";
 import type { DevicePlanDirection } from "../../contract/plan-state.ts";
 import type { PlanOptions } from "../../contract/workflows.ts";
@@ -25,5 +26,6 @@ export interface SectionRequest {
   readonly observed: KeptObservation & { readonly tree: DataTree };
   /** Undefined for a read-only device. */
   readonly write: PlanSection["write"];
+  readonly saveMethod: SaveMethod;
   readonly documents: DeviceDocuments;
 }

@@ -94,7 +94,7 @@ export const sectionEffect = z.strictObject({
   /**
    * A resource kind, or `reference` for another node that is still referred to. On a CLI device also `gap` between its
    * commands, `policy` for the peers of a changed filter, `session` for Tenure's own, and `unknown` for lines whose
-   * effect is not computed. On any device, `login` for Tenure's credentials.
+   * effect is not computed. On any device, `login` for Tenure's credentials, and `unsaved` for accepted drift.
    */
   kind: text,
   message: text,

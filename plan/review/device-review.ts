@@ -73,6 +73,7 @@ const EFFECT_TOPICS = new Map([
   ["gap", "gaps between commands"],
   ["login", "changes to Tenure's login"],
   ["session", "risks to Tenure's session"],
+  ["unsaved", "changes that may not be saved"],
 ]);
 
 export function reviewDevice(

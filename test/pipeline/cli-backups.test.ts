@@ -109,6 +109,7 @@ test("the drift of a read-only device has no commands, and each hint works", asy
   expect(text).not.toMatch(/enforce|no port/u);
   for (const change of ["load vrp @", "plan create --device vrp"])
     expect((await cli.tenure(change, "vlan 30")).text).toMatch(/--direction accept.*netconf.*--profile huawei-vrp\b/u);
+  expect((await cli.tenure(accept)).text).toContain("a reboot may lose it. Save it on the device.");
   expect(await cli.apply(accept)).toMatch(/^applied/u);
   expect(await cli.ok("drift vrp")).toContain("in sync");
 });

@@ -8,7 +8,7 @@ import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
 import { startingConfig } from "../../simulator/shell/starting-config.ts";
 import { readModules } from "../../simulator/simulator-config.ts";
 import { commandLine } from "../support/cli/lab.ts";
-import { LOGIN, startSite } from "../support/pipeline-site.ts";
+import { LOGIN, interfaceXml, startSite } from "../support/pipeline-site.ts";
 import { expectQuiet, reviewPart } from "../support/plan-text.ts";
 import { ciSet } from "../support/resources/ci-sets.ts";
 
@@ -37,6 +37,7 @@ async function shell(name, release) {
   site.atEnd(() => device.stop());
   const login = { username: LOGIN.name, password: LOGIN.password };
   await cli.add(name, device.port, login, "--provider cli --provider-option writeUntested=true");
+  return device.device;
 }
 
 async function vendorDevice(name, vendor, family, text) {
@@ -262,5 +263,32 @@ ${TERM} one from protocol-except udp\n${TERM} one then next term\n${TERM} two th
     const text = await review(without("protocol-except"));
     expect(text.match(/existed before/gu), text).toHaveLength(1);
     expect(text).not.toContain("onRemove");
+  });
+});
+
+describe("accepted drift", () => {
+  const accept = (name) => printed(`plan create --device ${name} --direction accept`);
+
+  test.for(["ios-15", "eos-4.35"])(
+    "on %s warns that it is not saved, and the printed command saves it",
+    async (release) => {
+      const name = `unsaved-${platformOf(release)}`;
+      const device = await shell(name, release);
+      expect(await accept(name)).not.toContain("device save");
+      device.load(device.text().replace(/^end$/mu, "ntp server 192.0.2.77\nend"));
+      const [, command] = /^Warning: .*a reboot may lose it\. Run: tenure (.*)\.$/mu.exec(await accept(name));
+      expect(await cli.apply(`plan create --device ${name} --direction accept`)).toMatch(/^applied/u);
+      expect(device.startup).not.toContain("192.0.2.77");
+      await cli.ok(command);
+      expect(device.startup).toContain("192.0.2.77");
+    },
+  );
+
+  test("has no warning on a device whose commits survive a reboot", async () => {
+    const [device] = await site.imported(["lasting"], { offer: { startup: "none" } });
+    device.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
+    const review = await accept("lasting");
+    expect(review).toContain("mtu 1400");
+    expect(review).not.toContain("Warning");
   });
 });
