@@ -6,8 +6,9 @@ import { Sentence } from "./text.tsx";
 
 const TONES = {
   good: ["applied", "in-sync", "consistent", "up-to-date", "done"],
-  busy: ["waiting", "held", "planning", "applying", "not-merged", "running"],
+  busy: ["needs-approval", "scheduled", "waiting", "held", "planning", "applying", "not-merged", "running"],
   warn: [
+    "pending",
     "drift",
     "stale",
     "partial",
@@ -26,7 +27,16 @@ const TONES = {
     "changed",
     "no-job",
   ],
-  bad: ["aborted", "failed", "rejected", "unknown", "not-applied", "compensation-refused", "quarantined"],
+  bad: [
+    "needs-attention",
+    "aborted",
+    "failed",
+    "rejected",
+    "unknown",
+    "not-applied",
+    "compensation-refused",
+    "quarantined",
+  ],
 };
 
 export function Badge({ state }: { readonly state: string }): ReactNode {

@@ -5,13 +5,14 @@ import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import { distinctReasons } from "../../../plan/review/redundant-status.ts";
 import { useRequestWarnings, useRoute } from "../../api/queries.ts";
 import { DIFF_PAGE, Diff } from "../../components/diff.tsx";
-import { Badge, Failure, Loaded, Notice } from "../../components/feedback.tsx";
+import { Failure, Loaded, Notice } from "../../components/feedback.tsx";
 import { Links } from "../../components/links.tsx";
 import { Card, PageHeader } from "../../components/page-header.tsx";
 import { Search } from "../../components/search.tsx";
 import { Pager } from "../../components/table.tsx";
 import { Time } from "../../components/text.tsx";
 import { Activity } from "./activity.tsx";
+import { ChangeStatus } from "./change-status.tsx";
 import { Decision } from "./decision.tsx";
 import { Exception } from "./exception.tsx";
 import { PlanButtons, usePlanActions } from "./plan-actions.tsx";
@@ -113,7 +114,7 @@ function Header({ plan, children }: { readonly plan: PlanDetail; readonly childr
   );
   return (
     <>
-      <PageHeader title={shownTitle(plan)} reason={plan.comment} status={<Badge state={state} />} about={about}>
+      <PageHeader title={shownTitle(plan)} reason={plan.comment} status={<ChangeStatus plan={plan} />} about={about}>
         {children}
       </PageHeader>
       {successor !== undefined && (

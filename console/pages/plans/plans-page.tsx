@@ -2,9 +2,9 @@ import type { UseQueryResult } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { Navigate } from "react-router";
 import type { PlanSummary } from "../../../contract/api/plans/views.ts";
-import { PlanState } from "../../../contract/plan-state.ts";
+import { CHANGE_STATUSES } from "../../../plan/lifecycle/status.ts";
 import { POLL, useRoute } from "../../api/queries.ts";
-import { Badge, Loaded } from "../../components/feedback.tsx";
+import { Loaded } from "../../components/feedback.tsx";
 import { Links } from "../../components/links.tsx";
 import { PageHeader } from "../../components/page-header.tsx";
 import { Search, StateSelect, matches } from "../../components/search.tsx";
@@ -12,6 +12,7 @@ import { Table } from "../../components/table.tsx";
 import { Name, Sentence, Time } from "../../components/text.tsx";
 import { useFilter } from "../../components/url-state.ts";
 import { useRole } from "../identity/session.ts";
+import { ChangeStatus, hasStatus } from "./change-status.tsx";
 import { shownState } from "./plan-labels.ts";
 import { shownTitle } from "../../../contract/attribution.ts";
 import { People } from "../../components/people.tsx";
@@ -35,18 +36,15 @@ export function InboxPage(): ReactNode {
 
 export function PlansPage(): ReactNode {
   const [search, setSearch] = useFilter("q");
-  const [state, setState] = useFilter("state");
-  const isUnresolved = state === "unresolved";
+  const [status, setStatus] = useFilter("status");
   const [range, setRange] = useFilter("range");
-  const isWhole = range === "all" || search !== "" || state !== "";
-  // An open plan can be shown as stale.
-  const storedState = Object.values(PlanState).find((each) => each === state && each !== PlanState.stale);
-  const query = { state: storedState, limit: isWhole ? undefined : NEWEST_PLANS };
-  const all = useRoute("GET /v1/plans", { query }, { ...POLL, enabled: !isUnresolved });
-  const status = useRoute("GET /v1/status", {}, { ...POLL, enabled: isUnresolved });
+  const isWhole = range === "all" || search !== "" || status !== "";
+  const isUnfinished = !["", "applied", "cancelled"].includes(status);
+  const query = isUnfinished ? ({ state: "unfinished" } as const) : { limit: isWhole ? undefined : NEWEST_PLANS };
+  const all = useRoute("GET /v1/plans", { query }, POLL);
   const failedPlansUrl = useRoute("GET /v1/health", {}).data?.temporal.failedPlansUrl;
   const isShown = (plan: PlanSummary): boolean =>
-    (state === "" || isUnresolved || shownState(plan) === state) &&
+    (status === "" || hasStatus(plan, status)) &&
     matches(search, [
       plan.plan,
       plan.title,
@@ -56,14 +54,15 @@ export function PlansPage(): ReactNode {
       plan.requestedBy,
       plan.agent && `agent ${plan.agent}`,
       shownState(plan),
+      plan.change?.status.replace("-", " "),
       ...plan.devices,
       ...plan.services,
     ]);
   const list = (plans: readonly PlanSummary[]): ReactNode => (
     <PlanTable
-      key={`${state} ${search}`}
+      key={`${status} ${search}`}
       plans={plans.filter(isShown)}
-      empty={plans.length > 0 || state !== "" ? "No plan matches the filters." : "No plans yet."}
+      empty={plans.length > 0 || status !== "" ? "No plan matches the filters." : "No plans yet."}
     />
   );
   return (
@@ -75,13 +74,9 @@ export function PlansPage(): ReactNode {
           </a>
         )}
         <Search label="Filter by title, author or device" value={search} onChange={setSearch} />
-        <StateSelect states={[...Object.values(PlanState), "unresolved"]} value={state} onChange={setState} />
+        <StateSelect label="Status" states={CHANGE_STATUSES} value={status} onChange={setStatus} />
       </PageHeader>
-      {isUnresolved ? (
-        <Loaded query={status}>{({ failedPlans = [] }) => list(failedPlans)}</Loaded>
-      ) : (
-        <Loaded query={all}>{list}</Loaded>
-      )}
+      <Loaded query={all}>{list}</Loaded>
       {!isWhole && all.data?.length === NEWEST_PLANS && (
         <p>
           These are the newest {NEWEST_PLANS} plans. Filters search all plans.{" "}
@@ -131,7 +126,7 @@ export function PlanTable({ plans, ...table }: PlanTableProps): ReactNode {
             <ProcedureMark plan={plan} />
           </>
         ),
-        State: (plan) => <Badge state={shownState(plan)} />,
+        Status: (plan) => <ChangeStatus plan={plan} />,
         Devices: ({ devices, deviceCount }) =>
           deviceCount > 2 ? `${deviceCount} devices` : <Links to="devices" names={devices} />,
         Operations: ({ operations }) => operations.toLocaleString("en"),

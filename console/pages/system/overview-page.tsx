@@ -2,7 +2,9 @@ import type { UseQueryResult } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { Link } from "react-router";
 import type { ComplianceReport } from "../../../contract/api/compliance/views.ts";
+import type { PlanSummary } from "../../../contract/api/plans/views.ts";
 import type { StatusView } from "../../../contract/api/system/views.ts";
+import type { StatusName } from "../../../plan/lifecycle/status.ts";
 import { freezeLine } from "../../../plan/text/schedule-text.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 import { useRoute } from "../../api/queries.ts";
@@ -11,7 +13,7 @@ import { Card, PageHeader } from "../../components/page-header.tsx";
 import { hasResult } from "../compliance/results.tsx";
 import { deviceStates } from "../devices/device-status.tsx";
 import { RevisionTable } from "../history/revisions-page.tsx";
-import { shownState } from "../plans/plan-labels.ts";
+import { hasStatus } from "../plans/change-status.tsx";
 import { PlanTable, useInbox } from "../plans/plans-page.tsx";
 import { OverrideTable } from "../services/overrides.tsx";
 import { OriginCard } from "./origin-card.tsx";
@@ -27,17 +29,20 @@ interface Count<Data> {
   readonly of: (data: Data) => readonly unknown[] | undefined;
 }
 
-const plans = (label: string, state: string): Count<StatusView> => ({
+type ChangeCount = Count<readonly PlanSummary[]>;
+
+const changes = (label: string, status: StatusName, tone: ChangeCount["tone"] = "busy"): ChangeCount => ({
   label,
-  tone: "busy",
-  to: `/plans?state=${state}`,
-  of: ({ openPlans }) => openPlans.filter((plan) => shownState(plan) === state),
+  tone,
+  to: `/plans?status=${status}`,
+  of: (plans) => plans.filter((plan) => hasStatus(plan, status)),
 });
-const PLANS: readonly Count<StatusView>[] = [
-  plans("Waiting for approval", "waiting"),
-  plans("Approved and held", "held"),
-  plans("Applying", "applying"),
-  { label: "Failed", tone: "bad", to: "/plans?state=unresolved", of: (all) => all.failedPlans },
+const CHANGES = [
+  changes("Needs approval", "needs-approval"),
+  changes("Scheduled", "scheduled"),
+  changes("Applying", "applying"),
+  changes("Pending", "pending", "warn"),
+  changes("Needs attention", "needs-attention", "bad"),
 ];
 
 const devices = (label: string, state: string, tone: "warn" | "bad" = "warn"): Count<StatusView> => ({
@@ -80,6 +85,7 @@ const RULES = [
 
 export function OverviewPage(): ReactNode {
   const status = useRoute("GET /v1/status", {}, { refetchInterval: 10_000 });
+  const unfinished = useRoute("GET /v1/plans", { query: { state: "unfinished" } }, { refetchInterval: 10_000 });
   const compliance = useRoute("GET /v1/compliance", { query: { detail: "counts" } }, { refetchInterval: 60_000 });
   const revisions = useRoute("GET /v1/revisions", { query: { limit: 5 } }, { refetchInterval: 10_000 });
   const inbox = useInbox();
@@ -125,8 +131,8 @@ export function OverviewPage(): ReactNode {
         lines={known?.devices.length === 0 ? ["Add one with tenure device add, then run tenure import."] : []}
       />
       <div className="tiles">
-        <Card title="Plans">
-          <Counts query={status} counts={PLANS} />
+        <Card title="Changes">
+          <Counts query={unfinished} counts={CHANGES} />
         </Card>
         <Card title="Devices">
           <Counts query={status} counts={DEVICES} />

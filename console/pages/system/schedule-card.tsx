@@ -14,7 +14,7 @@ export function ScheduleCard({ plans }: { readonly plans: readonly PlanSummary[]
   );
   if (scheduled.length === 0) return null;
   return (
-    <Card title="Scheduled and running" tools={<Link to="/plans?state=held">Held plans</Link>}>
+    <Card title="Scheduled and running" tools={<Link to="/plans?status=scheduled">Scheduled changes</Link>}>
       <ul>
         {scheduled.slice(0, SHOWN).map(({ plan, title, waitsFor = "" }) => (
           <li key={plan}>

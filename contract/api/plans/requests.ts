@@ -5,7 +5,10 @@ import { deviceSelection, durationField, pageQuery, waitQuery } from "../common.
 import type { Input, Output } from "../schema.ts";
 
 export const planFilter = z.object({
-  state: z.enum(["open", ...Object.values(PlanState)]).optional(),
+  state: z
+    .enum(["open", "unfinished", ...Object.values(PlanState)])
+    .optional()
+    .describe("`unfinished`: the current plan of each change that is neither applied nor cancelled."),
   author: z.string().optional(),
   device: z.string().min(1).optional().describe("A name or selector."),
   service: z.string().optional(),

@@ -10,7 +10,10 @@ import { BY_AUTHOR, BY_DEVICE, BY_SERVICE } from "../../base/stored/groups/group
 import { inCreationOrder } from "../../../graph/plans/plan-view.ts";
 import { inGroups } from "../../base/in-groups.ts";
 import { OPEN_PLAN_STATES, type PlanState } from "../../../contract/plan-state.ts";
-import { changeReader } from "./lifecycle/change-views.ts";
+import { currentPlan } from "../../../plan/lifecycle/change.ts";
+import { findPlan } from "./find-plan.ts";
+import { type ChangeReader, changeReader } from "./lifecycle/change-views.ts";
+import { unfinishedChanges } from "./lifecycle/unfinished-changes.ts";
 
 type ListedClass = PlanState | "all";
 
@@ -25,11 +28,27 @@ interface Criterion {
 /** Oldest first. */
 export async function listPlans(context: RequestContext, filter: PlanFilter): Promise<readonly PlanSummary[]> {
   const { state, limit = Infinity } = filter;
-  const classes: readonly ListedClass[] = state === "open" ? OPEN_PLAN_STATES : [state ?? "all"];
   const criteria = await criteriaOf(context, filter);
-  const found = await Promise.all(classes.map((among) => newestMatches(context, among, criteria, limit)));
   const read = changeReader(context);
-  return inGroups(inCreationOrder(found.flat()).slice(-limit), (view) => planLine(context, view, read));
+  const lines = (views: readonly PlanView[]): Promise<readonly PlanSummary[]> =>
+    inGroups(inCreationOrder(views).slice(-limit), (view) => planLine(context, view, read));
+  if (state === "unfinished") return lines(await unfinishedMatches(context, read, criteria));
+  const classes: readonly ListedClass[] = state === "open" ? OPEN_PLAN_STATES : [state ?? "all"];
+  const found = await Promise.all(classes.map((among) => newestMatches(context, among, criteria, limit)));
+  return lines(found.flat());
+}
+
+async function unfinishedMatches(
+  context: RequestContext,
+  read: ChangeReader,
+  criteria: readonly Criterion[],
+): Promise<readonly PlanView[]> {
+  const found: PlanView[] = [];
+  for (const { change } of await unfinishedChanges(context, read)) {
+    const view = await findPlan(context.store, currentPlan(change).id);
+    if (await meetsAll(context, view, criteria)) found.push(view);
+  }
+  return found;
 }
 
 export async function countPlans(context: RequestContext, device: string | undefined): Promise<number> {

@@ -26,7 +26,8 @@ const button = (name, on = page) => on.getByRole("button", { name, exact: true }
 const link = (name) => page.getByRole("link", { name, exact: true });
 const card = (name, on = page) => on.getByRole("region", { name, exact: true });
 const expectText = (locator, text) => expect.poll(() => locator.innerText()).toMatch(text);
-const expectState = (state) => expect.poll(() => page.locator(".page-header .badge").allInnerTexts()).toEqual([state]);
+const expectStatus = (status) =>
+  expect.poll(() => page.locator(".page-header .badge").allInnerTexts()).toEqual([status]);
 const expectAccessible = async (name, on = page) => expect.soft(await axeViolations(on, name)).toEqual([]);
 const mtuPlan = (name, targets, options) =>
   site.put(mtuService({ name, definition: name, mtu: 9000, targets }), options);
@@ -79,7 +80,7 @@ describePeer("console", missingChromium, () => {
     await page.keyboard.press("Tab");
     const [sent] = await Promise.all([page.waitForRequest("**/approve"), page.keyboard.press("Enter")]);
     expect(sent.postDataJSON()).toEqual({ digest, change: true, comment: "checked in the lab" });
-    await expectState("applied");
+    await expectStatus("applied");
     await expectText(card("Activity"), /approver1 approved[^]*checked in the lab/u);
     expect(devices.map((device) => mtuOn(device))).toEqual(["9000", "9000", "9000"]);
   });
@@ -100,7 +101,7 @@ describePeer("console", missingChromium, () => {
     await expectText(page.getByRole("alert"), "Add a comment");
     await page.getByLabel("Comment").fill("not this week");
     await button("Reject").click();
-    await expectState("rejected");
+    await expectStatus("cancelled");
     await expectText(page.getByRole("main"), "not this week");
     expect(writesTo(device)).toEqual([]);
   });
@@ -112,7 +113,7 @@ describePeer("console", missingChromium, () => {
     await button("Approve and apply").waitFor();
     device.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
     await site.drift(["access2"]);
-    await expectState("stale");
+    await expectText(page.locator(".page-header"), /needs approval\s+this plan: stale/u);
     await expectText(card("Review"), "only if it is still the same");
     await button("Plan again").waitFor();
     await expectAccessible("stale");
@@ -130,7 +131,7 @@ describePeer("console", missingChromium, () => {
     await page.goto(`plans/${plan}`);
     await button("Approve").click();
     await page.locator(".notice", { hasText: "This change continues" }).getByRole("link").click();
-    await expectState("applied");
+    await expectStatus("applied");
     expect(mtuOn(device)).toBe("9000");
   });
 
@@ -153,7 +154,7 @@ describePeer("console", missingChromium, () => {
 
     await page.locator(".notice", { hasText: "This change continues" }).getByRole("link").click();
     await button(/^Approve for .* 23:00 UTC\+5:30$/u).click();
-    await expectState("held");
+    await expectStatus("scheduled");
     const moved = await site.plan(page.url().split("/").at(-1));
     expect(moved).toMatchObject({ window: { at: `${inDays(4)}T17:30:00.000Z` }, change: { status: "scheduled" } });
     expect(writesTo(device)).toEqual([]);
@@ -171,7 +172,7 @@ describePeer("console", missingChromium, () => {
     await page.getByLabel(`Start (${ZONE})`).fill(`${inDays(3)} 22:00`);
     await page.getByLabel(`End (${ZONE})`).fill("23:30");
     await button(`Approve for ${inDays(3)} 22:00`).click();
-    await expectState("held");
+    await expectStatus("scheduled");
     await expectText(
       card("Activity"),
       new RegExp(`Not before\\s+${inDays(3)} 22:00[^]*Not after\\s+${inDays(3)} 23:30`, "u"),
@@ -191,7 +192,7 @@ describePeer("console", missingChromium, () => {
     await expectText(card("Devices"), /leaf1\s+(preparing|writing)/u);
     await expectAccessible("progress");
     slow.releaseFault("slow");
-    await expectState("partial");
+    await expectStatus("needs attention");
     await expectText(card("Devices"), /leaf2\s+not applied[^]*line card is offline[^]*leaf1\s+applied/u);
     await expectAccessible("partial");
     const workflows = `${site.temporal.uiUrl}/namespaces/default/workflows`;
@@ -200,7 +201,7 @@ describePeer("console", missingChromium, () => {
       .toMatch(new RegExp(`^${workflows}/plan%2F${plan}/[^/]+/user-metadata$`, "u"));
     failing.setFaults([]);
     await button("Retry failed devices").click();
-    await expectState("applied");
+    await expectStatus("applied");
     expect(mtuOn(failing)).toBe("9000");
     await expectText(
       card("Runs"),
@@ -229,7 +230,7 @@ describePeer("console", missingChromium, () => {
     await button("Enforce…").click();
     await expectLiteral(card("Changes").locator(".delete"));
     await button("Withdraw").click();
-    await expectState("withdrawn");
+    await expectStatus("cancelled");
 
     await link("Devices").click();
     await link("border1").waitFor();
@@ -384,7 +385,7 @@ describePeer("console", missingChromium, () => {
     await expectText(card("Steps"), /device 1 of 2[^]*Replace the optic[^]*1\. drain\s+done[^]*waiting[^]*spine2/u);
     await expectAccessible("procedure");
     await button("Continue").click();
-    await expectState("partial");
+    await expectStatus("needs attention");
     await expectText(card("Steps"), /on spine1, which is not reverted yet[^]*3\. mtu\s+failed/u);
     await link(`${plan}-2`).click();
     await expectText(page.locator(".page-header"), `a step of procedure ${plan}`);
@@ -399,7 +400,7 @@ describePeer("console", missingChromium, () => {
     await expectAccessible("unreverted");
     await alert.getByRole("link").click();
     await button("Go back").click();
-    await expectState("aborted");
+    await expectStatus("needs attention");
     await expectText(card("Runs"), /Started by approver1[^]*partial[^]*Continued by approver1[^]*aborted/u);
     expect([historyOf(first), writesTo(second)]).toEqual([["drained -", "- -"], []]);
   });
@@ -416,7 +417,7 @@ describePeer("console", missingChromium, () => {
     await page.getByLabel("Reason, for the audit log").fill("INC-1");
     await expectAccessible("exception");
     await button("Grant an exception").click();
-    await expectState("applied");
+    await expectStatus("applied");
     await expectText(card("Activity"), /granted by approver1 until .*INC-1/u);
     expect(mtuOn(device)).toBe("9000");
   });

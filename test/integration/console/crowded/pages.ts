@@ -75,7 +75,7 @@ export function pageTests(world) {
     for (const [count, label, names] of [
       ["Drifted 4", "Device", stored(UNUSUAL.drifted)],
       ["Quarantined 1", "Device", stored(UNUSUAL.quarantined)],
-      ["Waiting for approval 2", "Plan", [site.longTitle.plan, site.manyWarnings.plan]],
+      ["Needs approval 2", "Plan", [site.longTitle.plan, site.manyWarnings.plan]],
       ["Outdated 3", "Service", TENANTS.toSorted()],
       ["Not imported 1", "Device", stored(UNUSUAL.notImported)],
       ["Violated rules 2", "Rule", ["minimum-mtu-on-ethernet-ports", "tenant-vlans-have-short-names"]],
