@@ -20,7 +20,7 @@ import { callerOf, requestSource } from "../identity/caller.ts";
 import type { DecisionSource } from "../../contract/decision-source.ts";
 import { liftHold } from "../../server/delivery/plans/holds/holds.ts";
 import type { CiService } from "../../server/integrations/ci/ci-service.ts";
-import { inStatedWindow } from "../../server/integrations/ci/terms/stated-window.ts";
+import { inStatedWindow, whyNeedsWindow } from "../../server/integrations/ci/terms/stated-window.ts";
 import { grantException } from "../../server/delivery/calendars/exceptions.ts";
 import { continueProcedure } from "../../server/delivery/procedures/continue-procedure.ts";
 import { submitProcedure } from "../../server/delivery/procedures/start-procedure.ts";
@@ -39,9 +39,11 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext, ci:
   route(app, "GET /v1/plans/:plan", async ({ params, query }) =>
     planDetail(context, await watchPlan(context, params.plan, query)),
   );
-  route(app, "GET /v1/plans/:plan/actions", async ({ params, actor, request }) =>
-    planActions(context, await findPlan(store, params.plan), { caller: callerOf(request), actor, ...source(request) }),
-  );
+  route(app, "GET /v1/plans/:plan/actions", async ({ params, actor, request }) => {
+    const view = await findPlan(store, params.plan);
+    const actions = await planActions(context, view, { caller: callerOf(request), actor, ...source(request) });
+    return { ...actions, needsWindow: await whyNeedsWindow(context, await ci.jobs(), view) };
+  });
   route(app, "GET /v1/plans/:plan/progress", async ({ params, query }) =>
     progressOf(context, await watchPlan(context, params.plan, query)),
   );

@@ -32,6 +32,11 @@ export function namesText(names: readonly string[], most: number = MOST_NAMES): 
   return `${names.slice(0, most).join(", ")}${more > 0 ? ` and ${String(more)} more` : ""}`;
 }
 
+/** `ops1`, or `one of ops1, ops2`. */
+export function oneOfText(names: readonly string[]): string {
+  return names.length === 1 ? namesText(names) : `one of ${namesText(names)}`;
+}
+
 /** Secrets by the beginning of their fingerprint, everything else as JSON. */
 export function valueText(value: PlainJson | undefined): string {
   if (value === undefined) return "nothing";

@@ -3,16 +3,19 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { calendarText, weekly } from "../support/calendar-site.ts";
-import { mtuOn, mtuPath, startSite } from "../support/pipeline-site.ts";
+import { interfaceXml, mtuOn, mtuPath, startSite } from "../support/pipeline-site.ts";
 import { setClock, shiftClock } from "../support/shifted-clock.ts";
 import { addUsers } from "../support/site-users.ts";
 
-let site, as, devices;
+let site;
+let as;
+let devices;
 beforeAll(async () => {
   // A Friday.
   setClock("2060-01-09T12:00Z");
   site = await startSite({ config: { timeZone: "Europe/Berlin" }, skipsPauses: true });
-  devices = await site.imported(["ams1", "ams2", "fra1", "lon1"]);
+  devices = await site.imported(["ams1", "ams2", "fra1", "lon1", "urgent1"]);
+  await site.imported(["moved1", "moved2", "moved3", "other1"]);
   await site.api.post("/devices/ams1/metadata", { labels: { site: "ams" } });
   await site.api.post("/devices/ams2/metadata", { labels: { site: "ams" } });
   as = await addUsers(site, { admin1: ["admin"], author: ["operator"], reviewer: ["approver"] });
@@ -72,12 +75,16 @@ test("a freeze is reviewed and shown, an admin lets one change pass, and its end
   expect(moved.schedule).toMatchObject([{ from: "2060-01-12T05:00:00.000Z", until: "2060-01-12T08:00:00.000Z" }]);
   await as("author", `plan withdraw ${moved.plan}`);
 
-  const [urgent, ordinary] = [await change("ams1", 1400), await change("ams2", 1300)];
+  const urgent = await change("ams1", 1400);
+  const ordinary = await change("ams2", 1300);
   const hint = `ask an admin to run: tenure plan except ${urgent.plan} --reason TEXT`;
   expect(await text(`plan show ${urgent.plan}`)).toContain(hint);
   expect((await approve(urgent)).text).toContain(hint);
   expect((await approve(ordinary)).text).toContain("the end of the freeze on Mon 12 Jan 2060 06:00 CET: stocktaking");
-  expect(await json(`plan except ${urgent.plan} --reason INC-1`)).toMatchObject({ code: "forbidden", remedy: hint });
+  expect(await json(`plan except ${urgent.plan} --reason INC-1`)).toMatchObject({
+    code: "forbidden",
+    remedy: expect.stringContaining(`ask admin1 to run: tenure plan except ${urgent.plan} --reason TEXT. If nobody`),
+  });
   expect((await as("admin1", `plan except ${urgent.plan} --reason INC-1`)).code).toBe(0);
   await site.waitForPlan(urgent.plan);
   expect(devices.slice(0, 2).map((each) => mtuOn(each))).toEqual(["1400", undefined]);
@@ -88,6 +95,63 @@ test("a freeze is reviewed and shown, an admin lets one change pass, and its end
   expect(await text("freeze ams2 --end")).toContain(`tenure freeze --end ${calendar}`);
   await apply("freeze --end");
   expect([(await site.waitForPlan(ordinary.plan)).state, await json("freeze")]).toEqual(["applied", []]);
+});
+
+test("in a freeze, a refused person learns whom to ask, and how to go on without them", async () => {
+  const device = devices.at(-1);
+  const before = await change("urgent1", 1450);
+  const refused = (user, { plan, digest }, verb = "approve") => as(user, `${verb} ${plan} --digest ${digest} --json`);
+  expect((await refused("author", before)).json().remedy).toBe(
+    `ask one of admin1, reviewer to run: tenure approve ${before.plan}`,
+  );
+  await apply("freeze urgent1 --until +1h --reason audit");
+
+  const accept = "plan create --device urgent1 --direction accept";
+  const steps = new RegExp(
+    `tenure approve ${before.plan}.*ask admin1 to run: tenure plan except.*: tenure ${accept}`,
+    "u",
+  );
+  expect((await refused("author", before)).json().remedy).toMatch(steps);
+  expect((await refused("author", before, "plan approve")).json().remedy).toMatch(steps);
+  expect(await text(`approve ${before.plan}`)).toMatch(steps);
+  const own = (await as("admin1", `set urgent1 ${mtuPath()} 1400 --json`)).json();
+  expect((await refused("admin1", own)).json().remedy).toContain(`emergency run: tenure plan except ${own.plan}`);
+
+  device.edit(interfaceXml("eth0", "<mtu>1450</mtu>"));
+  await apply(accept);
+  await apply("freeze urgent1 --end");
+});
+
+test("the start and the end of a freeze name the approved changes that they move", async () => {
+  const scheduled = async (device, times) => {
+    const plan = await json(`set ${device} ${mtuPath()} 1400 --title Jumbo ${times}`);
+    await approve(plan);
+    return plan.plan;
+  };
+  const delayed = await scheduled("moved1", "--at 2060-01-09T20:00 --until 2060-01-10T04:00");
+  const stopped = await scheduled("moved2", "--at 2060-01-09T20:00 --until 2060-01-09T21:00");
+  const afterwards = await scheduled("moved3", "--at 2060-01-10T22:00");
+  const elsewhere = await scheduled("other1", "--at 2060-01-09T20:00");
+  const moves = ({ cautions }) => cautions.filter((each) => each.includes("approved change"));
+
+  const start = await json("freeze moved* --until 2060-01-10T02:00 --reason audit");
+  expect(moves(start)).toEqual([
+    `delays approved change ${delayed} (Jumbo) until Sat 10 Jan 2060 02:00 CET`,
+    `leaves no window for approved change ${stopped} (Jumbo). To move it: tenure plan refresh ${stopped} --at TIME`,
+  ]);
+  await as("author", `plan cancel ${stopped}`);
+  await approve(start);
+  await as("author", `plan cancel ${afterwards}`);
+  const waiting = await scheduled("moved3", "--until +1d");
+
+  const end = await json("freeze moved* --end");
+  expect(moves(end)).toEqual([
+    `releases approved change ${delayed} (Jumbo): it can start on Fri 9 Jan 2060 20:00 CET`,
+    `releases approved change ${waiting} (Jumbo): it can start at once`,
+  ]);
+  for (const plan of [delayed, elsewhere]) await as("author", `plan cancel ${plan}`);
+  await approve(end);
+  expect((await site.waitForPlan(waiting)).state).toBe("applied");
 });
 
 test("a put of a directory leaves the command's freeze alone, and a freeze in its file ends there", async () => {

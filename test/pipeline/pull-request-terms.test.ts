@@ -16,7 +16,7 @@ async function lab(kind, settings = {}) {
   site.atEnd(() => forge.close());
   onTestFinished(() => site.stop());
   const [r1, r2] = await site.imported(["r1", "r2"]);
-  const { call, json } = await addUsers(site, { ci: ["operator"], alice: ["operator"], bob: ["approver"] });
+  const { call, json, run } = await addUsers(site, { ci: ["operator"], alice: ["operator"], bob: ["approver"] });
   const ancestors = [await openForge(forge.settings).branchHead("main")];
   async function open(mtu, terms) {
     const text = mtuService({ name: "core", definition: "core-mtu", mtu, targets: ["r1", "r2"] });
@@ -54,7 +54,7 @@ async function lab(kind, settings = {}) {
   const byHand = ({ plan, digest }, ...more) => json("bob", "plan", "approve", plan, "--digest", digest, ...more);
   const reaches = (plan, state) =>
     eventually(state, async () => (await call(`/plans/${plan}`)).state === state || undefined);
-  return { r1, r2, open, json, byHand, reaches };
+  return { r1, r2, open, json, run, byHand, reaches };
 }
 
 async function reviewed(pull) {
@@ -140,7 +140,7 @@ test("a pull request may ask for a report of state, and for witnesses", async ()
 });
 
 test("a merge after the window fails its status, and only another window sends the change", async () => {
-  const { r1, open, json, byHand } = await lab("github");
+  const { r1, open, json, run, byHand } = await lab("github");
   const now = Date.now();
   const pull = await reviewed(await open(2000, `window: { from: ${iso(now)}, until: ${iso(now + 5000)} }`));
   await pull.shows("review", "failure", "Choose another window");
@@ -150,6 +150,12 @@ test("a merge after the window fails its status, and only another window sends t
   expect(await json("bob", "status")).toMatchObject({ origins: [{ state: "behind" }] });
   const refreshed = await json("ci", "plan", "refresh", plan);
   expect(await byHand(refreshed)).toMatchObject({ code: "bad-window" });
+  const advice = new RegExp(`window ended at .*: tenure approve ${refreshed.plan} --digest \\w+ --at TIME\n$`, "u");
+  for (const user of ["ci", "bob"]) expect((await run(user, ["plan", "show", refreshed.plan])).out).toMatch(advice);
+  expect(await json("bob", "approve", refreshed.plan)).toMatchObject({
+    code: "bad-window",
+    remedy: `tenure approve ${refreshed.plan} --at TIME`,
+  });
   expect(mtuOn(r1)).toBeUndefined();
   expect(await byHand(refreshed, "--until", "+1h")).toMatchObject({ state: "applied" });
 });

@@ -1,6 +1,6 @@
 /** `tenure approve`: shows a change, asks, approves it and follows it. */
 import type { Command } from "commander";
-import type { PlanDetail } from "../../../contract/api/plans/views.ts";
+import type { PlanActions, PlanDetail } from "../../../contract/api/plans/views.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { CliError } from "../../cli-error.ts";
 import { type CliRun, addCommand, argument, noWait, option } from "../command.ts";
@@ -9,6 +9,7 @@ import type { Session } from "../session.ts";
 import { followToRest, printChange } from "./follow-change.ts";
 import { isConfirmed, showPlan } from "./new-plan.ts";
 import { type WindowFlags, windowFlags } from "./plan-options.ts";
+import { sendApproval } from "./send-approval.ts";
 import { fetchDetail } from "./standing-plan.ts";
 
 interface ApproveFlags extends WindowFlags {
@@ -47,10 +48,8 @@ async function approve(session: Session, id: string, flags: ApproveFlags): Promi
   const digest = flags.digest ?? (await confirmedDigest(session, waiting, flags));
   if (digest === undefined) return ExitCode.failed;
   const { comment, at, until } = flags;
-  const { notice } = await session.api.call("POST /v1/plans/:plan/approve", {
-    params: { plan: waiting.plan },
-    body: { digest, comment, at, until, hold: flags.hold ? "hold" : "start", change: true },
-  });
+  const hold = flags.hold ? "hold" : "start";
+  const { notice } = await sendApproval(session, waiting.plan, { digest, comment, at, until, hold, change: true });
   if (notice !== undefined) session.remark(notice);
   const plan = flags.wait ? await followToRest(session, waiting.plan) : await fetchDetail(session, waiting.plan);
   return printChange(session, plan, waiting.plan);
@@ -68,11 +67,7 @@ async function waitingPlan(session: Session, named: PlanDetail): Promise<PlanDet
 
 /** The digest of the plan that was shown. Undefined if the person declines. */
 async function confirmedDigest(session: Session, plan: PlanDetail, flags: ApproveFlags): Promise<string | undefined> {
-  const { approveChange } = await session.api.call("GET /v1/plans/:plan/actions", { params: { plan: plan.plan } });
-  // A time that the approver gives can resolve these.
-  const dependsOnTime = ["bad-window", "no-window", "held-change"].includes(approveChange?.code ?? "");
-  if (approveChange?.allowed === false && !(dependsOnTime && (flags.at ?? flags.until ?? flags.hold) !== undefined))
-    throw new CliError({ code: approveChange.code ?? "refused", message: approveChange.reason ?? "" });
+  refuseEarly(await session.api.call("GET /v1/plans/:plan/actions", { params: { plan: plan.plan } }), flags);
   if (session.terminal.ask === undefined || session.form === "json")
     throw new CliError({
       code: "usage",
@@ -83,4 +78,16 @@ async function confirmedDigest(session: Session, plan: PlanDetail, flags: Approv
   if (await isConfirmed(session, "Approve this change?")) return plan.digest;
   session.remark(`Not approved. To reject it: tenure plan reject ${plan.plan} --comment REASON`);
   return undefined;
+}
+
+/** Nobody is asked for an approval that the server would refuse. */
+function refuseEarly({ plan, approveChange, approvalAdvice, needsWindow }: PlanActions, flags: ApproveFlags): void {
+  const statesTime = (flags.at ?? flags.until ?? flags.hold) !== undefined;
+  const { allowed = true, code = "refused", reason = "" } = approveChange ?? {};
+  // A time that the approver gives can resolve these.
+  const dependsOnTime = ["bad-window", "no-window", "held-change"].includes(code);
+  if (!allowed && !(dependsOnTime && statesTime))
+    throw new CliError({ code, message: reason, ...(approvalAdvice !== undefined && { remedy: approvalAdvice }) });
+  if (needsWindow !== undefined && !statesTime)
+    throw new CliError({ code: "bad-window", message: needsWindow, remedy: `tenure approve ${plan} --at TIME` });
 }

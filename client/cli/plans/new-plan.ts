@@ -6,6 +6,7 @@ import { PlanState } from "../../../contract/plan-state.ts";
 import { ExitCode } from "../exit-code.ts";
 import { followPlan } from "./follow-plan.ts";
 import { decisionText, exitCodeOfState } from "./plan-text.ts";
+import { sendApproval } from "./send-approval.ts";
 import type { Session } from "../session.ts";
 import type { DisplayForm } from "./plan-display.ts";
 import { canApproveExactly, readerOf } from "./next-steps.ts";
@@ -75,7 +76,7 @@ export async function approvePlan(
   plan: string,
   { request, wait }: { readonly request: ApprovePlanRequest; readonly wait: boolean },
 ): Promise<ExitCode> {
-  const reply = await session.api.call("POST /v1/plans/:plan/approve", { params: { plan }, body: request });
+  const reply = await sendApproval(session, plan, request);
   if (reply.notice !== undefined) session.remark(reply.notice);
   return wait && reply.state === PlanState.applying ? followPlan(session, plan) : printDecision(session, reply);
 }

@@ -1,7 +1,7 @@
 /** The closing lines of a plan: the commands that continue it, each addressed to a person who can run it. */
 import type { NextCommand, PlanActions, PlanDetail } from "../../../contract/api/plans/views.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
-import { namesText } from "../../../plan/text/value-text.ts";
+import { askApproverText, isPersonalRefusal } from "../../../plan/approval/personal-refusals.ts";
 import type { Session } from "../session.ts";
 
 export interface Reader {
@@ -41,18 +41,18 @@ function linkLines({ url }: PlanDetail): readonly string[] {
   return url === undefined ? [] : [`Review: ${url}`];
 }
 
-/** These refusals concern the reader, and not the plan. */
-const PERSONAL = new Set(["forbidden", "author", "issued-by-author", "already-approved", "wrong-approver"]);
-
 function approvalLine(plan: PlanDetail, { actions, isOnTerminal = false }: Reader): string {
   const { allowed = true, code = "", reason } = actions?.approveChange ?? {};
-  const command = approveCommand(plan, isOnTerminal);
-  if (allowed) return `To approve: ${command}`;
-  if (!PERSONAL.has(code)) return `It cannot be approved now: ${reason ?? code}`;
-  const { possibleApprovers: people = [] } = plan;
-  const whom =
-    people.length === 0 ? "another approver" : people.length === 1 ? namesText(people) : `one of ${namesText(people)}`;
-  return `To approve, ask ${whom} to run: ${command}`;
+  if (!allowed && !isPersonalRefusal(code)) return `It cannot be approved now: ${reason ?? code}`;
+  if (!allowed && hasWindowEnded(plan)) return `Its window has ended. To move it: tenure plan refresh ${plan.plan}`;
+  const problem = actions?.needsWindow;
+  const opening = problem === undefined ? "To approve" : `It needs a new time, because ${problem}. To approve`;
+  const command = approveCommand(plan, isOnTerminal) + (problem === undefined ? "" : " --at TIME");
+  return allowed ? `${opening}: ${command}` : `${opening}, ${askApproverText(plan.possibleApprovers, command)}`;
+}
+
+function hasWindowEnded({ requestedWindow }: PlanDetail): boolean {
+  return requestedWindow !== undefined && Date.parse(requestedWindow.until) <= Date.now();
 }
 
 export function approveCommand({ plan, digest }: Pick<PlanDetail, "plan" | "digest">, isOnTerminal = false): string {

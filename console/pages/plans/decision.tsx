@@ -50,6 +50,7 @@ export function Decision({ plan, review, actions }: DecisionProps): ReactNode {
           <code className="digest">{review.digest}</code>
         </div>
         {isUndecided && approve !== undefined && <WhyNot plan={plan} approve={approve} />}
+        {actions !== undefined && <Advice actions={actions} />}
         {isUndecided && hasWindow && actions?.refresh.allowed === true && <MoveWindow plan={plan} />}
         {approve !== undefined && actions?.reject.allowed === true ? (
           <DecisionForm plan={plan} approve={approve} busy={decide.isPending} onChoose={decide.mutate}>
@@ -80,6 +81,14 @@ function WhyNot({ plan, approve }: { readonly plan: PlanDetail; readonly approve
       <Text>{REASONS[code] ?? reason}</Text>
     </p>
   );
+}
+
+function Advice({ actions: { approvalAdvice, needsWindow } }: { readonly actions: PlanActions }): ReactNode {
+  const lines = [
+    ...(needsWindow === undefined ? [] : [`It needs a new window, because ${needsWindow}.`]),
+    ...(approvalAdvice === undefined ? [] : [`To approve, ${approvalAdvice}`]),
+  ];
+  return lines.length > 0 && <Lines lines={lines} />;
 }
 
 /** On a phone the buttons stay in view while the warnings scroll away. */

@@ -227,6 +227,8 @@ export const planActions = z
     state: state.describe("The state that the answers hold for."),
     approve: planAction,
     approveChange: planAction.optional().describe("`approve` with `change`."),
+    approvalAdvice: text.describe("If the caller's approval does not count: the next steps, for people."),
+    needsWindow: text.describe("Why every approval must state a time, such as the end of a pull request's window."),
     reject: planAction,
     withdraw: planAction,
     apply: planAction,

@@ -13,6 +13,7 @@ import { type Caller, forbidden } from "../../base/identity/caller.ts";
 import { findPlan } from "../plans/find-plan.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
 import { RequestError, conflict } from "../../base/request-error.ts";
+import { emergencyAdvice, exceptionStep } from "./emergency-advice.ts";
 import { closedAt, exceptionHint } from "./exception-hints.ts";
 import { EXCEPTION, EXCEPTION_MS, exceptionSubject, restrictionsOf } from "./restrictions.ts";
 import { writtenDevices } from "./schedule.ts";
@@ -36,10 +37,11 @@ interface Coverage {
 
 /** What an exception by this person would cover, or its refusal. The request and a plan's actions both ask here. */
 export async function judgeException(
-  { store, approvalPolicy }: RequestContext,
+  context: RequestContext,
   view: PlanView,
   { actor, caller }: Requester,
 ): Promise<Coverage | RequestError> {
+  const { store, approvalPolicy } = context;
   const { plan } = view.plan;
   const wrongState = async (message: string): Promise<RequestError> =>
     conflict("wrong-state", message, (await exceptionsInstead(store, view)) ?? `tenure plan show ${plan}`);
@@ -59,7 +61,8 @@ export async function judgeException(
   const closed = closedAt(restrictions, now).filter(({ name }) => !rights.has(name));
   if (rights.size > 0) return { rights, closed };
   const message = `${actor} cannot grant an exception: ${calendars.map(needText).join("; ")}`;
-  return forbidden(message, exceptionHint(plan, closed.length > 0 ? closed : calendars));
+  const advice = await emergencyAdvice(context, view, actor);
+  return forbidden(message, advice ?? exceptionStep(context, plan, calendars, actor));
 }
 
 /** Covers those calendars of the plan that name the actor's role or group. A repeat renews it. */

@@ -26,13 +26,17 @@ export function exceptionSubject(plan: string, calendar: string): ConditionEntry
   return { kind: "service", name: `plan/${plan}/${calendar}` };
 }
 
-/** In the order of `ids`. Empty if no calendar selects any of them, or the plan writes to no device. */
+/**
+ * In the order of `ids`. Empty if no calendar selects any of them, or the plan writes to no device.
+ * `assumed` takes the place of the stored calendars.
+ */
 export async function restrictedDevices(
   store: GraphStore,
   plan: string,
   ids: readonly string[],
+  assumed?: readonly StoredCalendar[],
 ): Promise<readonly RestrictedDevice[]> {
-  const calendars = await storedCalendars(store);
+  const calendars = assumed ?? (await storedCalendars(store));
   const { direction, step } = (calendars.length === 0 ? undefined : await store.plan(plan))?.plan ?? {};
   if (calendars.length === 0 || direction === "accept") return [];
   const all = await Promise.all(

@@ -38,7 +38,15 @@ export async function planSchedule(
   within: Span,
   only?: readonly string[],
 ): Promise<Schedule> {
-  const devices = await writtenDevices(store, plan, only);
+  return scheduleOf(store, plan, await writtenDevices(store, plan, only), within);
+}
+
+export async function scheduleOf(
+  store: GraphStore,
+  plan: PlanRecord,
+  devices: readonly RestrictedDevice[],
+  within: Span,
+): Promise<Schedule> {
   if (devices.length === 0) return [];
   if (plan.policy === "all-or-nothing") return [[slotOf(devices, within)]];
   const rollout = await storedRollout(store, plan);
@@ -59,13 +67,21 @@ export async function writtenDevices(
   only?: readonly string[],
 ): Promise<readonly RestrictedDevice[]> {
   if (plan.direction === "export" || (await storedCalendars(store)).length === 0) return [];
+  return restrictedDevices(store, plan.plan, await writtenIds(store, plan, only));
+}
+
+export async function writtenIds(
+  store: GraphStore,
+  plan: PlanRecord,
+  only?: readonly string[],
+): Promise<readonly string[]> {
   const { sections } = await planContents(store, plan);
   const applied = await appliedDevices(store, plan.plan);
   const chosen = only && new Set(only);
   const ids = sections
     .filter(({ device, operations }) => operations > 0 && (chosen?.has(device) ?? !applied.has(device)))
     .map(({ device }) => device);
-  return restrictedDevices(store, plan.plan, [...new Set(ids)]);
+  return [...new Set(ids)];
 }
 
 function inBatches(

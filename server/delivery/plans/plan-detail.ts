@@ -35,6 +35,7 @@ import { staleHoldWarnings } from "./holds/stale-warnings.ts";
 import { presentBody } from "../../inventory/dialects/present-body.ts";
 import { rejectedChangeWarnings } from "./decisions/rejected-changes.ts";
 import { calendarFacts, zoneWarnings } from "../calendars/schedule-views.ts";
+import { movedChangeWarnings } from "../calendars/moved-changes.ts";
 import { procedureStatus } from "../procedures/procedure-status.ts";
 import { devicesCatchingUp } from "./lifecycle/plan-questions.ts";
 import { readPlan } from "./lifecycle/read-change.ts";
@@ -171,6 +172,7 @@ async function remarksOn(
       ...((plan.isAutomatic ?? plan.step) ? [(await factOf(store, plan.plan, "Spoiled")) ?? []].flat() : []),
       ...((await unlessPruned(lapsedExceptionWarnings(store, view))) ?? []),
       ...((await unlessPruned(zoneWarnings(context, view))) ?? []),
+      ...((await unlessPruned(movedChangeWarnings(context, plan))) ?? []),
       ...noteWarnings(parts?.notes),
       ...overrides.map(
         (id) => `its commit does not descend from ${shortCommit(id)} and may undo it (--allow-diverged)`,

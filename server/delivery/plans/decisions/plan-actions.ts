@@ -19,6 +19,8 @@ import { type RetryScope, continuesProcedure, judgeRetry } from "../follow-ups/r
 import { refreshRefusal } from "../follow-ups/refresh-plan.ts";
 import { RequestError } from "../../../base/request-error.ts";
 import { judgeException } from "../../calendars/exceptions.ts";
+import { isPersonalRefusal } from "../../../../plan/approval/personal-refusals.ts";
+import { approvalAdvice } from "./approval-advice.ts";
 
 const ALLOWED: PlanAction = { allowed: true };
 
@@ -71,12 +73,15 @@ export async function planActions(
         judgement.terms.carry === true && line.isSuperseded !== true && (await mayLast(context, view.plan));
       return (isPlannedAgain ? undefined : endingStale(line)) ?? { allowed: true, leadsTo: judgement.leadsTo };
     });
+  const approveChange = await approval(true);
+  const needsAdvice = isPersonalRefusal(approveChange.code);
   return {
     ...(view.plan.isProcedure && { continue: await continuing(), back: await continuing(true) }),
     plan: line.plan,
     state,
     approve: await approval(),
-    approveChange: await approval(true),
+    approveChange,
+    approvalAdvice: needsAdvice ? await unlessPruned(approvalAdvice(context, view, actor)) : undefined,
     reject: await decision("reject"),
     withdraw: await decision("withdraw"),
     apply: await withRole("apply", async () => {
@@ -103,7 +108,10 @@ export async function planActions(
   };
 }
 
-type ActionName = Exclude<keyof PlanActions, "plan" | "state" | "back" | "approveChange">;
+type ActionName = Exclude<
+  keyof PlanActions,
+  "plan" | "state" | "back" | "approveChange" | "approvalAdvice" | "needsWindow"
+>;
 
 async function hasNextCredentials({ store }: RequestContext, { plan }: PlanView): Promise<boolean> {
   if (plan.direction === "export") return false;

@@ -2,12 +2,15 @@
 import type { approveRequest } from "../../../../contract/api/plans/requests.ts";
 import type { Output } from "../../../../contract/api/schema.ts";
 import { shortCommit } from "../../../../contract/commit.ts";
+import { PlanState } from "../../../../contract/plan-state.ts";
+import type { PlanView } from "../../../../graph/reads.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import { OLDEST_START_DAYS, isOldStart } from "../../../../plan/approval/approval-window.ts";
 import { planOfSubmission } from "../../../base/new-id.ts";
 import { approvedHold } from "../../../delivery/plans/holds/holds.ts";
 import { conflict } from "../../../base/request-error.ts";
 import { readHeader } from "../../../base/stored/plan-document.ts";
+import { unlessPruned } from "../../../base/stored/stored-plan.ts";
 import type { CiJob } from "../ci-log.ts";
 import { planChain } from "../plan-chain.ts";
 import { wasPreviewed } from "./job-terms.ts";
@@ -44,12 +47,32 @@ export async function inStatedWindow(
   approval: Approval,
 ): Promise<Approval> {
   if (approval.hold === "hold" || (approval.at ?? approval.until) !== undefined) return approval;
-  const job = await jobOfPlan(store, jobs, plan);
-  if (job === undefined || (await hasRequestedWindow(store, plan))) return approval;
-  const problem = missedWindow(job, timeZone) ?? uncheckedStart(jobs, job, timeZone);
+  const job = await jobWithWindow(store, jobs, plan);
+  if (job === undefined) return approval;
+  const problem = windowProblem(jobs, job, timeZone);
   if (problem !== undefined)
     throw conflict("bad-window", problem, "approve with a new window, such as --at +1m --until +1h");
   return { ...approval, ...approvalTimes(job) };
+}
+
+/** Why `inStatedWindow` refuses an approval of this plan that states no time. */
+export async function whyNeedsWindow(
+  { store, timeZone }: ZoneContext,
+  jobs: readonly CiJob[],
+  { plan, state }: PlanView,
+): Promise<string | undefined> {
+  const job = state === PlanState.waiting ? await unlessPruned(jobWithWindow(store, jobs, plan.plan)) : undefined;
+  return job && windowProblem(jobs, job, timeZone);
+}
+
+function windowProblem(jobs: readonly CiJob[], job: CiJob, zone: string): string | undefined {
+  return missedWindow(job, zone) ?? uncheckedStart(jobs, job, zone);
+}
+
+/** The job whose window holds for the plan, which has none of its own. */
+async function jobWithWindow(store: GraphStore, jobs: readonly CiJob[], plan: string): Promise<CiJob | undefined> {
+  const job = await jobOfPlan(store, jobs, plan);
+  return job?.terms?.window === undefined || (await hasRequestedWindow(store, plan)) ? undefined : job;
 }
 
 async function hasRequestedWindow(store: GraphStore, plan: string): Promise<boolean> {
