@@ -4,7 +4,7 @@ import type { Diagnostic } from "../../model/diagnostic.ts";
 import { type Calendar, type CalendarWindow, DAY_MS } from "../../services/documents/calendars/calendar-types.ts";
 import { readingAt } from "../../services/documents/calendars/local-time.ts";
 import { ALLOW_EXCEPTIONS, grantorsText } from "./grantors.ts";
-import { UPDATE_RULES, outdatedRules } from "./zone-rules.ts";
+import { UPDATE_RULES, outdatedRules, supersededRules } from "./zone-rules.ts";
 
 export type CalendarDiagnosticCode = "calendar-no-effect" | "calendar-no-exceptions" | "zone-rules-outdated";
 
@@ -79,7 +79,9 @@ function noExceptions(calendar: Calendar): Doubt[] {
   return [{ code: "calendar-no-exceptions", field: [], message, remedy: `to allow them, add ${ALLOW_EXCEPTIONS}` }];
 }
 
-function oldRules({ zone }: Calendar, { zoneRules, now }: CalendarSurroundings): Doubt[] {
-  const message = outdatedRules([zone], { version: zoneRules, now });
+/** Recurring windows depend on the rules for years, so their age matters once, when the calendar is put. */
+function oldRules({ zone, windows }: Calendar, { zoneRules, now }: CalendarSurroundings): Doubt[] {
+  const recurs = windows.some(({ day }) => day === undefined);
+  const message = recurs ? outdatedRules([zone], { version: zoneRules, now }) : supersededRules([zone], zoneRules);
   return message === undefined ? [] : [{ code: "zone-rules-outdated", field: ["zone"], message, remedy: UPDATE_RULES }];
 }

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { calendarWarnings } from "../../../../analysis/calendars/calendar-warnings.ts";
 import { nextOpenSpan, stateAt } from "../../../../analysis/calendars/open-times.ts";
 import { calendarWeakenings } from "../../../../analysis/calendars/weakening.ts";
-import { outdatedRules } from "../../../../analysis/calendars/zone-rules.ts";
+import { outdatedRules, supersededRules } from "../../../../analysis/calendars/zone-rules.ts";
 import { slotLines } from "../../../../plan/text/schedule-text.ts";
 import { type Calendar, WEEKDAYS } from "../../../../services/documents/calendars/calendar-types.ts";
 import { readServiceDocuments } from "../../../../services/documents/documents.ts";
@@ -229,6 +229,8 @@ test.for([
   [{ exceptions: undefined }, "2029a", ["calendar-no-exceptions"]],
   [{}, "2028f", ["zone-rules-outdated"]],
   [{ zone: "UTC" }, "2020a", []],
+  [{ windows: undefined, freezes: [YEAR_END] }, "2025c", []],
+  [{ windows: undefined, freezes: [YEAR_END], zone: "America/Vancouver" }, "2025c", ["zone-rules-outdated"]],
   [{ windows: [{ dates: ["2029-06-01"], from: "22:00", to: "23:00" }] }, "2029a", ["calendar-no-effect"]],
 ] as const)("the warnings about %j with the zone rules %s", ([fields, zoneRules, expected]) => {
   const calendar = calendarOf({ exceptions: { role: "admin" }, ...fields });
@@ -241,6 +243,17 @@ test("outdated rules are reported for the zones whose rules can change", () => {
   const rules = { version: "2028c", now: Date.parse("2030-01-01") };
   expect(outdatedRules(["UTC", "America/Vancouver"], rules)).toMatch(/\(2028c\).* times in America\/Vancouver may/u);
   expect(outdatedRules(["UTC", "Etc/GMT+5"], rules)).toBeUndefined();
+});
+
+test.for([
+  ["America/Vancouver", "2026a", true],
+  ["canada/pacific", "2025c", true],
+  ["America/Vancouver", "2026b", false],
+  ["Europe/Berlin", "2025c", false],
+  ["America/Vancouver", undefined, false],
+] as const)("%s is known to have changed since the rules %s: %s", ([zone, version, hasChanged]) => {
+  expect(supersededRules([zone], version) !== undefined).toBe(hasChanged);
+  expect(outdatedRules([zone], { version, now: Date.parse("2026-06-01") }) !== undefined).toBe(hasChanged);
 });
 
 test("a window is shown in the calendar's zone, and once in each zone whose times differ", () => {
