@@ -196,7 +196,10 @@ roles: &roles
   cosmetic:
     - '^(?:[^>]+ > |access-list \d+ )(?:\d+ )?(?:description|remark) '
     - '^vlan \d+ > name '
-    - '^(?:banner|snmp-server (?:contact|location)) '
+    - '^(?:[^>]+ > )+(?:neighbor \S+ )?description '
+    - '^(?:no )?(?:banner|logging|ntp|sntp|snmp|snmp-server|clock (?:timezone|summer-time)|service (?:timestamps|sequence-numbers))(?: |$)'
+    - '^interface \S+ > (?:no )?(?:logging|snmp|ntp|load-interval)(?: |$)'
+    - '^router [^>]+ > (?:no )?(?:bgp )?log-(?:adjacency|neighbor)-changes'
   harmless:
     - '^interface \S+ > (?:no )?(?:logging|snmp|load-interval|lldp|storm-control|sflow|vrrp|qos|poe)\b'
     - '^interface \S+ > (?:no )?ip (?:helper-address|dhcp (?:snooping|relay)|redirects|unreachables|proxy-arp|pim|igmp|ospf cost|virtual-router|address .* secondary)\b'

@@ -317,7 +317,10 @@ roles: &roles
   cosmetic:
     - '^(?:[^>]+ > |access-list \d+ )(?:\d+ )?(?:description|remark) '
     - '^vlan \d+ > name '
-    - '^(?:banner|snmp-server (?:contact|location)) '
+    - '^(?:[^>]+ > )+(?:neighbor \S+ )?description '
+    - '^(?:no )?(?:banner|logging|ntp|sntp|snmp|snmp-server|clock (?:timezone|summer-time)|service (?:timestamps|sequence-numbers))(?: |$)'
+    - '^interface \S+ > (?:no )?(?:logging|snmp|ntp|load-interval)(?: |$)'
+    - '^router [^>]+ > (?:no )?(?:bgp )?log-(?:adjacency|neighbor)-changes'
   harmless:
     - '^interface \S+ > (?:no )?(?:logging|snmp|load-interval|lldp|storm-control|cdp|bandwidth|standby|vrrp|glbp|mls qos|auto qos|srr-queue|priority-queue|queue-set|power inline|mop)\b'
     - '^interface \S+ > (?:no )?ip (?:helper-address|dhcp (?:snooping|relay)|redirects|unreachables|proxy-arp|pim|igmp|ospf cost|flow|address .* secondary)\b'

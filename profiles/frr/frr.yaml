@@ -162,6 +162,7 @@ shell:
     harmless:
       - '^(?:[^>]+ > )?(?:neighbor \S+ |(?:ip |ipv6 )?\w+-list \S+ )?(?:description|remark) '
       - '^router [^>]+ > (?:no )?(?:bgp )?log-'
+      - '^(?:no )?(?:log|banner|agentx)(?: |$)'
     carriers:
       port:
         # Addresses and routing protocols have their own rules.

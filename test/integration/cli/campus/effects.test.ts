@@ -147,6 +147,17 @@ describe.each([
     expect(losses(model, edit)).toEqual(expected);
   });
 
+  test.each([
+    "ntp server 192.0.2.200",
+    "logging host 192.0.2.50",
+    "no logging console",
+    "snmp-server location lab",
+    "snmp-server enable traps",
+    "interface Ethernet4\n load-interval 30",
+  ])("%j has no effect on traffic", (lines) => {
+    expect(uncomputedEffects(model.profile, ...trees(model, add(lines)))).toEqual([]);
+  });
+
   test("a plan names the lines whose effect it does not know", () => {
     const edit = under("Ethernet4", "mtu 9000\n description lab\n shutdown");
     expect(uncomputedEffects(model.profile, ...trees(model, edit))).toMatchObject([
