@@ -64,7 +64,17 @@ async function startShell(options: NamedShell, state: string | undefined): Promi
   const shell = await (state === undefined ? ShellSimulator.start(options) : startKeptShell(options, state));
   const { port, fingerprint } = shell;
   const credentials = state && `file:${keptFile(state, name, "login")}`;
-  const ready = { name, host: "127.0.0.1", port, ports: {}, fingerprint, credentials, shell: options.release };
+  const { address: managementAddress } = shell.device.management;
+  const ready = {
+    name,
+    host: "127.0.0.1",
+    port,
+    ports: {},
+    fingerprint,
+    credentials,
+    shell: options.release,
+    managementAddress,
+  };
   process.stdout.write(`${JSON.stringify(ready)}\n`);
   return shell;
 }

@@ -30,8 +30,11 @@ export function deviceOf(host: Host, defaults: Omit<InventoryDevice, "name">): I
   if (typeof address === "object") return address;
   const cliAddress = host.cli && addressOf({ ...settings, port: settings.port ?? host.cli.port });
   if (typeof cliAddress === "object") return cliAddress;
+  const options = optionsOf(settings.provider_options);
+  if (options === undefined) return { problem: "provider_options needs KEY=VALUE, with spaces between several" };
   return {
     ...defaults,
+    ...(options.length > 0 && { providerOptions: { ...defaults.providerOptions, ...Object.fromEntries(options) } }),
     ...definedOf({
       address,
       cliAddress,
@@ -47,6 +50,13 @@ export function deviceOf(host: Host, defaults: Omit<InventoryDevice, "name">): I
     labels: { ...defaults.labels, ...host.labels },
     variables: { ...defaults.variables, ...host.variables },
   };
+}
+
+/** Undefined if a word is not `KEY=VALUE`. */
+function optionsOf(text: string = ""): readonly (readonly [string, string])[] | undefined {
+  const words = text.match(/\S+/gu) ?? [];
+  if (!words.every((word) => /^\w+=./u.test(word))) return undefined;
+  return words.map((word) => [word.slice(0, word.indexOf("=")), word.slice(word.indexOf("=") + 1)]);
 }
 
 /** Accepts a bare IPv6 address, and the prefix length that IPAM exports add. */

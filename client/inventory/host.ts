@@ -12,6 +12,7 @@ export const SETTINGS = [
   "host_key",
   "worker_site",
   "provider_config",
+  "provider_options",
 ] as const;
 export type Setting = (typeof SETTINGS)[number];
 

@@ -18,6 +18,8 @@ export interface ListeningDevice {
   readonly control?: string;
   /** The release of an IOS or EOS shell. */
   readonly shell?: string;
+  /** The address in a shell's configuration at which its sessions end, as if behind NAT. */
+  readonly managementAddress?: string;
 }
 
 /** Calls `onReady` once all devices listen, and returns after SIGINT or SIGTERM. */

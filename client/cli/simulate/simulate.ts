@@ -104,13 +104,26 @@ function rowOf({ name, host, port, labels = {} }: Started): readonly string[] {
 }
 
 function inventoryText(devices: readonly Started[]): string {
+  const hasShells = devices.some(({ shell }) => shell !== undefined);
+  const options = ({ managementAddress }: Started): string =>
+    managementAddress === undefined ? "" : `managementAddress=${managementAddress}`;
   return csv(
-    ["name", "address", "site", "role", "provider", "host_key", "credentials"],
+    [
+      "name",
+      "address",
+      "site",
+      "role",
+      "provider",
+      "host_key",
+      "credentials",
+      ...(hasShells ? ["provider_options"] : []),
+    ],
     devices.map((each) => [
       ...rowOf(each),
       each.shell === undefined ? "netconf" : "cli",
       each.fingerprint,
       each.credentials ?? "",
+      ...(hasShells ? [options(each)] : []),
     ]),
   );
 }

@@ -51,6 +51,7 @@ test("lists shells as CLI devices, named after their release or file", async () 
   writeFileSync(join(folder, "leaf1.cfg"), "hostname leaf1");
   await simulate(inventory, "--shell", "ios-15", `eos-4.35=${join(folder, "leaf1.cfg")}`);
   expect(readFileSync(inventory, "utf8")).toMatch(/\nios-15,.*,cli,SHA256:.*\s+leaf1,.*,cli,.*\s*$/u);
+  expect(readFileSync(inventory, "utf8")).toMatch(/,provider_options\s+ios-15,.*,managementAddress=192\.0\.2\.10\s/u);
   expect((await runInProcess(["simulate", "--shell", "nx-os"], {})).err).toContain("The releases are ios-15");
 });
 

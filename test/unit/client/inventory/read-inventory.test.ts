@@ -35,6 +35,14 @@ describe("variables of a Nornir host", () => {
 describe("CSV", () => {
   const PLAIN = "name,address,site,var.id\nr1,192.0.2.1,Köln–Süd,007\n";
 
+  it("reads provider options, and refuses a cell that has none", async () => {
+    const inventory = await read({ "a.csv": "name,provider_options\nr1,target=a=b skipReads=vtp\nr2,word\n" });
+    expect(devices(inventory)).toMatchObject([
+      { providerOptions: { target: "a=b", skipReads: "vtp" } },
+      { problem: "provider_options needs KEY=VALUE, with spaces between several" },
+    ]);
+  });
+
   it.each(
     Object.entries({
       "a byte order mark and CRLF": `\uFEFF${PLAIN.replaceAll("\n", "\r\n")}`,
