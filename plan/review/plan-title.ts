@@ -3,19 +3,20 @@ import { compareNatural } from "../../model/natural-order.ts";
 import type { PlanHeader, PlannedInstance } from "../documents/plan-document.ts";
 import type { OperationDocument } from "../documents/operation-json.ts";
 import { objectSteps, pathWords } from "./path-words.ts";
-import { clipped, namesText, valueText } from "../text/value-text.ts";
+import { clipped, namesText } from "../text/value-text.ts";
 import { groupBy } from "../../model/grouped.ts";
 import { instanceLines } from "./header-review.ts";
 import { KIND_WORDS, documentKind, isBuiltInKind, ownName } from "./services/document-label.ts";
 import { parameterLines } from "./services/parameter-lines.ts";
-import type { PlainJson } from "../documents/plain-json.ts";
-import { hasSecretValue, isSecretName } from "../device/secrets/possible-secrets.ts";
-import { localName } from "../../model/path.ts";
-import { pathSegments, stepOf } from "../../model/paths/path-text.ts";
+import { pathSegments } from "../../model/paths/path-text.ts";
+import { flatParameters, leafValue, publicLine, publicPath } from "./title-values.ts";
 
 const LONGEST_DETAIL = 50;
 const LONGEST_LINE = 120;
 const MOST_OBJECTS = 2;
+const MOST_OPERATIONS = 3;
+/** All of a Junos configuration is below this node. */
+const ROOT_WORD = /^configuration /u;
 
 export function defaultTitle({
   scope,
@@ -49,54 +50,54 @@ export function defaultTitle({
   return documents.length === 0 ? "change configuration" : `${verb} ${documents.join("; ")}`;
 }
 
-/** For `set`, `delete` and `load`: the only changed node or line, or else the changed objects. */
+/** For `set`, `delete` and `load`: the changed nodes or lines if they are few, or else the changed objects. */
 export function editTitle(operations: readonly OperationDocument[]): string | undefined {
-  const [first] = operations;
-  if (first === undefined) return undefined;
-  const [line, otherLine] = outerLines(first);
-  if (operations.length > 1 || otherLine !== undefined)
-    return `change ${namesText([...new Set(operations.map(objectName))], MOST_OBJECTS)}`;
-  if (first.lines === undefined) return nodeTitle(first);
-  const { context, after } = first.lines;
-  return `${after.length === 0 ? "delete" : "set"} ${clipped([...context, line].join(" > "), LONGEST_LINE)}`;
+  if (operations.length === 0) return undefined;
+  const parts = operations.length > MOST_OPERATIONS ? [] : operations.flatMap(operationTitles);
+  const whole = parts.join("; ");
+  if (parts.length === 1 || (parts.length > 1 && whole.length <= LONGEST_LINE)) return whole;
+  return `change ${namesText([...new Set(operations.map(objectName))], MOST_OBJECTS)}`;
 }
 
-function nodeTitle(operation: OperationDocument): string {
-  const { op, path } = operation;
-  const value = op === "create" || op === "replace" ? titleValue(path, operation.after) : undefined;
-  const words = [pathWords(withoutSecretKeys(path)), ...(value === undefined ? [] : [clipped(value, LONGEST_DETAIL)])];
-  return `${op === "create" || op === "replace" ? "set" : op} ${words.join(" ")}`;
+/** `undone` is the title of the reverted plan, unless that was pruned. */
+export function revertTitle(plan: string, undone: string | undefined): string {
+  return `revert plan ${plan}${undone === undefined ? "" : `: ${clipped(undone, LONGEST_LINE)}`}`;
 }
 
-/** Titles travel further than reviews, so they omit even what only looks like a secret. An entry is named by its path. */
-function titleValue(path: string, value: PlainJson | undefined): string | undefined {
-  const names = pathSegments(path).map((segment) => localName(stepOf(segment).name));
-  if (value === undefined || typeof value === "object" || path.endsWith("]") || isSecretName(names)) return undefined;
-  return typeof value === "string" && hasSecretValue(value) ? undefined : valueText(value);
+function operationTitles(operation: OperationDocument): readonly string[] {
+  if (operation.lines === undefined) return [nodeTitle(operation)];
+  const context = operation.lines.context.map(publicLine);
+  const verb = operation.lines.after.length === 0 ? "delete" : "set";
+  return outerLines(operation).map((line) => `${verb} ${clipped([...context, line].join(" > "), LONGEST_LINE)}`);
 }
 
-/** An SNMP community is the key of its entry. */
-function withoutSecretKeys(path: string): string {
-  const names: string[] = [];
-  const segments = pathSegments(path).map((segment) => {
-    const { name, keys } = stepOf(segment);
-    names.push(localName(name));
-    const isSecret = isSecretName(names) || keys.some(([key]) => isSecretName([...names, localName(key)]));
-    return isSecret ? name : segment;
-  });
-  return `/${segments.join("/")}`;
+function nodeTitle({ op, path, after }: OperationDocument): string {
+  const isSet = op === "create" || op === "replace";
+  const value = isSet ? leafValue(path, after) : undefined;
+  const words = [nodeWords(path), ...(value === undefined ? [] : [clipped(value, LONGEST_DETAIL)])];
+  return `${isSet ? "set" : op} ${words.join(" ")}`;
+}
+
+function nodeWords(path: string): string {
+  return pathWords(publicPath(path)).replace(ROOT_WORD, "");
 }
 
 /** The changed lines of a CLI device, without the contents of their blocks. */
 function outerLines({ lines }: OperationDocument): readonly string[] {
   if (lines === undefined) return [];
-  return (lines.after.length > 0 ? lines.after : lines.before).filter((row) => !row.startsWith(" "));
+  return (lines.after.length > 0 ? lines.after : lines.before).filter((row) => !row.startsWith(" ")).map(publicLine);
 }
 
 function objectName(operation: OperationDocument): string {
-  const name =
-    operation.lines?.context[0] ?? outerLines(operation)[0] ?? objectSteps(withoutSecretKeys(operation.path))[0];
-  return clipped(name ?? "/", LONGEST_DETAIL);
+  const [block] = operation.lines?.context.map(publicLine) ?? [];
+  return clipped(block ?? outerLines(operation)[0] ?? nodeObject(operation.path), LONGEST_DETAIL);
+}
+
+/** The outermost entry around a node, or else the node itself. */
+function nodeObject(path: string): string {
+  const shown = publicPath(path);
+  const hasEntry = pathSegments(shown).some((segment) => /\[(?!\.=)/u.test(segment));
+  return (hasEntry ? objectSteps(shown)[0] : undefined) ?? nodeWords(path);
 }
 
 function verbOf({ renamedFrom, before, after }: PlannedInstance): string {
@@ -109,17 +110,14 @@ function changedParameters([instance, other]: readonly PlannedInstance[]): strin
   if (instance?.after === undefined || other !== undefined) return "";
   const { before, after } = instance;
   if (before === undefined && !isBuiltInKind(after.definition)) return "";
+  const from = flatParameters(before?.parameters);
+  const to = flatParameters(after.parameters);
+  if (from === undefined || to === undefined) return "";
+  const flat = { ...instance, fields: [], after: { ...after, parameters: to } };
   const lines =
-    before === undefined ? parameterLines({}, after.parameters) : instanceLines({ ...instance, fields: [] }).slice(1);
+    before === undefined
+      ? parameterLines({}, to)
+      : instanceLines({ ...flat, before: { ...before, parameters: from } }).slice(1);
   const detail = lines.map(({ kind, text }) => (kind === "delete" ? `without ${text}` : text)).join(", ");
-  if (holdsSecret([before?.parameters, after.parameters], [])) return "";
-  const isComplete = lines.length > 0 && lines.every(({ kind, depth }) => kind !== "context" && depth === 1);
-  return isComplete && detail.length <= LONGEST_DETAIL ? ` (${detail})` : "";
-}
-
-function holdsSecret(value: unknown, names: readonly string[]): boolean {
-  if (typeof value === "string") return isSecretName(names) || hasSecretValue(value);
-  if (typeof value !== "object" || value === null) return false;
-  if (Array.isArray(value)) return value.some((each) => holdsSecret(each, names));
-  return Object.entries(value).some(([name, each]) => holdsSecret(each, [...names, name]));
+  return lines.length > 0 && detail.length <= LONGEST_DETAIL ? ` (${detail})` : "";
 }

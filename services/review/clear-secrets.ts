@@ -1,9 +1,8 @@
 /** Finds the clear-text secrets in JSON about data nodes, and hides them in the sentences that quote them. */
-import { pathSegments, stepOf } from "../../model/paths/path-text.ts";
 import { hasSecretValue } from "../../plan/device/secrets/possible-secrets.ts";
+import { type SecretTest, secretsIn, walkPath } from "../../plan/device/secrets/secret-walk.ts";
 import { REDACTED } from "../compile/secret-parameters.ts";
 import { entriesOf } from "../discovery/document-text.ts";
-import type { SecretTest } from "./document-secrets.ts";
 import { member } from "./stored-json.ts";
 
 /** Beside `path`, these hold a value of that node. */
@@ -22,20 +21,13 @@ const FIXED: ReadonlySet<string> = new Set(["kind", "state", "code", "result", "
 export function clearSecrets(json: unknown, isSecret: SecretTest): readonly string[] {
   const found = new Set<string>();
   function visitValue(value: unknown, steps: readonly string[]): void {
-    if (typeof value === "string") {
-      if (hasSecretValue(value) || isSecret(steps)) found.add(value);
-    } else if (member(value, "kind") === "plain" && member(value, "text") !== undefined) {
-      if (["string", "binary"].includes(String(member(value, "type")))) visitValue(member(value, "text"), steps);
-    } else
-      for (const [name, each] of entriesOf(value)) visitValue(each, Array.isArray(value) ? steps : [...steps, name]);
+    // A number is too common a word to hide wherever it occurs.
+    for (const secret of secretsIn(value, steps, isSecret)) if (typeof secret === "string") found.add(secret);
   }
   function visitPath(path: string): readonly string[] {
-    const steps: string[] = [];
-    for (const { name, keys } of pathSegments(path).map(stepOf)) {
-      steps.push(name);
-      for (const [key, value] of keys) visitValue(value, key === "." ? steps : [...steps, key]);
-    }
-    return steps;
+    const steps = walkPath(path, isSecret);
+    for (const secret of steps.flatMap(({ secrets }) => secrets)) found.add(String(secret));
+    return steps.map(({ name }) => name);
   }
   function visit(value: unknown): void {
     if (isPath(value)) visitPath(value);

@@ -5,9 +5,7 @@ import { entriesOf, isCollection } from "../discovery/document-text.ts";
 import { LOOP } from "../documents/document-schema.ts";
 import { items, member } from "./stored-json.ts";
 import { secretStart } from "../../codec/cli/secret-words.ts";
-
-/** Whether the node at these steps, each `[MODULE:]NAME`, is a secret. */
-export type SecretTest = (steps: readonly string[]) => boolean;
+import type { SecretTest } from "../../plan/device/secrets/secret-walk.ts";
 
 type Scalar = string | number;
 /** Gives the replacement for a scalar, from the names that lead to it. */

@@ -8,7 +8,7 @@ import { planContents, sourceCommit, unlessPruned } from "./stored-plan.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { PlanHeader } from "../../../plan/documents/plan-document.ts";
 import { compareNames } from "../../../plan/review/device-ranges.ts";
-import { defaultTitle, editTitle } from "../../../plan/review/plan-title.ts";
+import { defaultTitle, editTitle, revertTitle } from "../../../plan/review/plan-title.ts";
 import { readHeader, readSection } from "./plan-document.ts";
 import type { CacheContext, CacheKind } from "../caches.ts";
 import type { PutCommit } from "../../../contract/commit.ts";
@@ -43,10 +43,11 @@ export async function planSubject(context: CacheContext, plan: PlanRecord): Prom
 
 /** Errors: `document-missing`, `document-damaged`. */
 export function storedSubject({ store, caches }: CacheContext, plan: PlanRecord): Promise<PlanSubject> {
-  return caches.load(SUBJECTS, plan.digest + plan.contents, () => readSubject(store, plan));
+  return caches.load(SUBJECTS, plan.digest + plan.contents, () => readSubject({ store, caches }, plan));
 }
 
-async function readSubject(store: GraphStore, plan: PlanRecord): Promise<PlanSubject> {
+async function readSubject(context: CacheContext, plan: PlanRecord): Promise<PlanSubject> {
+  const { store } = context;
   const header = await readHeader(store, plan.digest);
   const { options, submission, notes } = plan.direction === "export" ? {} : await planContents(store, plan);
   const headers = await changeHeaders(store, header);
@@ -58,7 +59,7 @@ async function readSubject(store: GraphStore, plan: PlanRecord): Promise<PlanSub
   const services = headers.flatMap((each) => [...(each.instances ?? []), ...(each.affected ?? [])]);
   return {
     title:
-      options?.title ?? (await submissionTitle(store, header, submission)) ?? defaultTitle({ ...header, ...notes }),
+      options?.title ?? (await submissionTitle(context, header, submission)) ?? defaultTitle({ ...header, ...notes }),
     comment: options?.comment,
     commit: commitOf(submission),
     reverts: submission?.kind === "revert" ? submission.plan : undefined,
@@ -85,15 +86,20 @@ async function requesterOf(store: GraphStore, plan: PlanRecord): Promise<string 
 }
 
 async function submissionTitle(
-  store: GraphStore,
+  context: CacheContext,
   { sections }: PlanHeader,
   submission: Submission | undefined,
 ): Promise<string | undefined> {
   if (submission?.kind === "rollback") return `roll back to revision ${submission.to}`;
-  if (submission?.kind === "revert") return `revert plan ${submission.plan}`;
+  if (submission?.kind === "revert") return revertTitle(submission.plan, await titleOf(context, submission.plan));
   const [section] = Object.values(sections);
   if (submission?.kind !== "edit" || section === undefined) return undefined;
-  return editTitle((await readSection(store, section)).operations);
+  return editTitle((await readSection(context.store, section)).operations);
+}
+
+async function titleOf(context: CacheContext, plan: string): Promise<string | undefined> {
+  const view = await context.store.plan(plan);
+  return view && (await planSubject(context, view.plan)).title;
 }
 
 /** The title and comment behind a revision. */

@@ -6,7 +6,7 @@ import { isSecretName } from "../../../plan/device/secrets/possible-secrets.ts";
 import { documentsOf } from "../../../services/instance-details.ts";
 import type { InstanceContent } from "../../../services/ownership/instance-differences.ts";
 import { clearSecrets, withoutSecrets } from "../../../services/review/clear-secrets.ts";
-import type { SecretTest } from "../../../services/review/document-secrets.ts";
+import type { SecretTest } from "../../../plan/device/secrets/secret-walk.ts";
 import { hideSecrets, mapScalars } from "../../../services/review/parameter-secrets.ts";
 import { member } from "../../../services/review/stored-json.ts";
 import { entriesOf } from "../../../services/discovery/document-text.ts";

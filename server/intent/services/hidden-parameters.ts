@@ -2,7 +2,8 @@
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import { localName } from "../../../model/path.ts";
 import { isSecretName } from "../../../plan/device/secrets/possible-secrets.ts";
-import { type SecretTest, secretParameters } from "../../../services/review/document-secrets.ts";
+import type { SecretTest } from "../../../plan/device/secrets/secret-walk.ts";
+import { secretParameters } from "../../../services/review/document-secrets.ts";
 import { UnknownProfileError } from "../../base/profile-of.ts";
 import { formerSecretTest, secretTest, secretsKey } from "./secret-test.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";

@@ -1,7 +1,7 @@
 import { childrenNamed } from "../../../codec/path/short-path.ts";
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import type { DataSchemaNode, Schema } from "../../../model/schema.ts";
-import type { SecretTest } from "../../../services/review/document-secrets.ts";
+import type { SecretTest } from "../../../plan/device/secrets/secret-walk.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
 import { UnknownProfileError } from "../../base/profile-of.ts";
 import { unlessPruned } from "../../base/stored/stored-plan.ts";

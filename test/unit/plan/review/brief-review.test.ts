@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { linesText } from "../../../../client/cli/output/terminal-text.ts";
 import { briefReview } from "../../../../plan/review/brief/brief-review.ts";
 import { reasonsByCause } from "../../../../plan/review/brief/stale-reasons.ts";
-import { editTitle } from "../../../../plan/review/plan-title.ts";
+import { defaultTitle, editTitle } from "../../../../plan/review/plan-title.ts";
 import { notCorrectedBlocks } from "../../../../plan/review/services/difference-text.ts";
 import { reviewPlan } from "../../../../plan/review/review-plan.ts";
 import { reviewText } from "../../../../plan/review/review-text.ts";
@@ -117,6 +117,25 @@ test.each([
   ["/net:snmp/community[name='word']/access", "ro", 'set snmp community access "ro"'],
 ])("the title of an edit of %s has its value, unless that may be a secret", (path, after, title) => {
   expect(editTitle([change("s", { path, after })])).toBe(title);
+});
+
+test("the title of many edits names their objects, and never the root of the configuration", () => {
+  const paths = ["system/host-name", "policy[name='p']/term", "policy[name='p']/then", "snmp/contact"];
+  const edits = paths.map((path) => change("s", { path: `/net:configuration/${path}`, after: "a" }));
+  expect(editTitle(edits)).toBe("change system host-name, policy p and 1 more");
+  expect(editTitle(edits.slice(0, 2))).toBe('set system host-name "a"; set policy p term "a"');
+});
+
+test.each([
+  [undefined, { servers: [{ address: "192.0.2.1" }] }, 'create service s (servers "192.0.2.1")'],
+  [undefined, { source: { vrf: "oob" }, servers: [] }, 'create service s (source.vrf "oob")'],
+  [{ vlans: [10] }, { vlans: [10, 20] }, 'update service s (vlans "10" -> "10, 20")'],
+  [undefined, { users: [{ password: 1234 }] }, "create service s"],
+  [undefined, { code: { keyId: "k", hmac: "ab".repeat(32) } }, "create service s"],
+])("the title of a service that goes from %j to %j has values, and no JSON or secret", (from, to, title) => {
+  const state = (parameters) => parameters && { definition: "NTP 1", targets: ["r1"], parameters };
+  const instances = [{ service: "s", before: state(from), after: state(to) }];
+  expect(defaultTitle({ scope: { kind: "proposal" }, direction: "change", instances })).toBe(title);
 });
 
 test.each([

@@ -104,4 +104,17 @@ test("the title of an edit names its line, or the blocks of several", () => {
   expect(editTitle([set])).toBe("set port e1 > mtu 9000");
   expect(editTitle([removal])).toBe("delete bgp 1");
   expect(editTitle([set, set, removal, operation([], [], ["ntp a"])])).toBe("change port e1, bgp 1 and 1 more");
+  expect(editTitle([set, removal])).toBe("set port e1 > mtu 9000; delete bgp 1");
+});
+
+test.each([
+  ["username noc secret secret 8383aa:0123456789ab", "username noc secret (secret)"],
+  ["snmp-server community secret 8383aa:0123456789ab RO", "snmp-server community (secret)"],
+  ["tacacs-server key word", "tacacs-server key (secret)"],
+  ["door secret 8383aa:0123456789ab open", "door (secret)"],
+])("a title has neither the secret of %j nor its fingerprint", (line, shown) => {
+  const set = operation([], [], [line]);
+  expect(editTitle([set])).toBe(`set ${shown}`);
+  expect(editTitle([set, set, set, set])).toBe(`change ${shown}`);
+  expect(editTitle([operation([line], [], ["port 49"])])).toBe(`set ${shown} > port 49`);
 });
