@@ -119,7 +119,7 @@ export function catchUpStop(change: Change, partial: ChangePlan): Stop | undefin
   const attempts = lastAttempts(change, partial, remainder);
   const missed = [partial, ...attempts].find(({ hasMissedWindow }) => hasMissedWindow);
   if (missed !== undefined)
-    return { message: `plan ${missed.id} missed its window`, remedy: `tenure plan refresh ${missed.id}` };
+    return { message: `plan ${missed.id} was not sent in its window`, remedy: `tenure plan refresh ${missed.id}` };
   const message = rolloutFailure(remainder, partial, attempts) ?? stateFailure(remainder);
   return message === undefined ? undefined : { message, remedy };
 }
@@ -139,7 +139,7 @@ function rolloutFailure(
   if (rollout === undefined) return undefined;
   const lacking = (results.get(partial.id) ?? []).filter(({ kind }) => kind !== "applied");
   const canaries = new Set(rollout.canary ? rollout.batches[0] : []);
-  if (lacking.some(({ device }) => canaries.has(device))) return "the rollout missed a canary";
+  if (lacking.some(({ device }) => canaries.has(device))) return "a canary did not get the change";
   if (lacking.some(({ kind }) => kind === "not-started")) return "the rollout has stopped";
   const failedLater = attempts.filter(({ id }) => results.get(id)?.some(isFailure));
   const failures = lacking.filter(isFailure).length + failedLater.length;

@@ -105,19 +105,19 @@ function replaceEnded(change: Change, plan: ChangePlan, { now, zone }: Situation
   const { cancelled, superseded, overdue } = plan.facts;
   if (plan.lateDevice !== undefined || plan.approvals.length === 0 || isReplaced(change, plan)) return [];
   if ((cancelled ?? superseded ?? overdue) !== undefined) return [];
-  if (!mayBeCarried(plan)) return note(plan, "spoiled", plan.reason ?? "it was stale when it started");
+  if (!mayBeCarried(plan)) return note(plan, "spoiled", plan.reason ?? "it was out of date when it started");
   const expiry = expiryOf(plan, now);
   if (expiry !== undefined)
     return note(plan, "overdue", `its approval expired at ${timestampText(expiry, zone)}; nothing was sent`);
   const before = recentlyReplaced(change, plan);
   if (before.length === BURST.plans && before.every(({ state }) => state === "stale"))
-    return giveUp(plan, "each new plan was stale when it started");
+    return giveUp(plan, "each new plan was out of date when it started");
   return [{ kind: "replan", plan: plan.id }];
 }
 
 /** The notes for a stale plan that cannot be planned again. */
 export function giveUp(plan: ChangePlan, reason: string): readonly Bookkeeping[] {
-  const message = `it is stale, and cannot be planned again: ${reason}`;
+  const message = `it is out of date, and cannot be planned again: ${reason}`;
   return [...note(plan, "spoiled", message), ...note(plan, "stopped", message)];
 }
 

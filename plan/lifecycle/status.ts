@@ -75,7 +75,8 @@ function statusBeforeStart(change: Change, plan: ChangePlan, situation: Situatio
   const staleness = situation.staleness?.get(plan.id) ?? [];
   if (staleness.length > 0 && plan.approvals.length > 0) {
     if (mayBeCarried(plan) && plan.state === "held") return replanning(plan, situation);
-    if (!mayBeCarried(plan)) return needsAttention(plan.facts.stopped ?? `it is stale: ${reasonsLine(staleness)}`);
+    if (!mayBeCarried(plan))
+      return needsAttention(plan.facts.stopped ?? `it is out of date: ${reasonsLine(staleness)}`);
   }
   if (plan.state === "held") return { status: "scheduled", reason: startText(plan, situation) };
   return { status: "needs-approval", reason: plan.isAutomatic ? plan.facts.spoiled : undefined };
@@ -93,7 +94,7 @@ function replanning(plan: ChangePlan, { now, zone = DEFAULT_ZONE }: Situation): 
   if (expiry !== undefined)
     return needsAttention(`its approval expired at ${timestampText(expiry, zone)}; nothing was sent`);
   if (plan.facts.spoiled !== undefined) return { status: "pending", reason: plan.facts.spoiled };
-  return { status: "scheduled", reason: "it is stale, and Tenure is planning it again" };
+  return { status: "scheduled", reason: "it is out of date, and Tenure is planning it again" };
 }
 
 function partialStatus(change: Change, plan: ChangePlan, { now, zone, obstacles }: Situation): ChangeStatus {

@@ -25,6 +25,7 @@ import {
   adoptedLines,
 } from "./brief/adopted-services.ts";
 import { definitionName, isBuiltInKind } from "./services/document-label.ts";
+import { unreadWarnings } from "./unread-devices.ts";
 
 const POLICY_TEXTS = {
   "all-or-nothing": "All-or-nothing: if one device fails, the others are rolled back.",
@@ -145,13 +146,8 @@ function documentLines(documents: Documents, cut?: Abridged): readonly DiffLine[
 
 /** All but those about services that become inconsistent. */
 export function headerWarnings(header: PlanHeader, cut?: Abridged): readonly SharedNote[] {
-  const { scope, sections, revisionBody } = header;
-  // Headers without `unread` show it by their scope.
-  const unread =
-    header.unread ?? (scope.kind === "devices" ? scope.devices.filter((name) => !Object.hasOwn(sections, name)) : []);
-  const effect = revisionBody === undefined ? "Nothing is planned" : "Desired state changes, but nothing is sent";
   const texts = [
-    ...(unread.length === 0 ? [] : [`${deviceRanges(unread)}: could not be read. ${effect}.`]),
+    ...unreadWarnings(header),
     ...(header.decommissioned === undefined ? [] : [decommissionText(header.decommissioned)]),
     ...Object.entries(header.notRestored ?? {}).map(([name, services]) => notRestoredText(name, services)),
     ...Object.entries(header.importedLater ?? {}).map(([name, revision]) => importedLaterText(name, revision)),

@@ -28,6 +28,7 @@ import { inheritedServices } from "./services/inherited.ts";
 import { briefLines } from "./brief/brief-diff.ts";
 import { withSoleService } from "./brief/sole-service.ts";
 import { shownCause } from "./shown-cause.ts";
+import { splitUnreadChanges } from "./unread-devices.ts";
 
 export function reviewPlan(
   header: PlanHeader,
@@ -49,6 +50,7 @@ export function reviewPlan(
     part === undefined ? [] : { name, notes: lines.length === 0 ? notes : [], ...part },
   );
   const totals = totalsOf(header, devices);
+  const unread = splitUnreadChanges(header);
   const blocks = [
     ...withSoleService(
       header,
@@ -58,11 +60,16 @@ export function reviewPlan(
     ),
     ...inheritedBlocks(devices),
     ...deviceBlocks(repairs),
+    ...unread.blocks,
     ...commandBlocks(sections),
     ...notCorrectedBlocks(header),
   ];
   // The most serious come last, beside the totals.
-  const notes = [...sharedNotes(devices, "warning"), ...sharedNotes(devices, "risk"), ...headerWarnings(header, cut)];
+  const notes = [
+    ...sharedNotes(devices, "warning"),
+    ...sharedNotes(devices, "risk"),
+    ...headerWarnings({ ...header, notices: unread.notices }, cut),
+  ];
   const broken = (header.affected ?? [])
     .filter(({ status }) => status === "inconsistent")
     .sort((a, b) => compareNames(a.service, b.service));

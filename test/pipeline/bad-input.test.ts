@@ -263,7 +263,9 @@ describe.concurrent("an import", () => {
     const view = await site.submit(both, { policy: "per-device" });
     if (view.kind !== "planned") throw new Error(view.kind);
     const { out } = await runInProcess(["plan", "show", view.plan.plan], { TENURE_HOME: site.folder });
-    expect(out).toContain("\nWarning: q2: could not be read. Desired state changes, but nothing is sent.\n");
+    expect(out).toContain(
+      "\nWarning: q2: could not be read. It gets the change when it returns, unless the approval has expired or is only for this plan.\n",
+    );
     expect(out).toContain("\nServices\n  + definition mtu-each 1\n");
   });
 

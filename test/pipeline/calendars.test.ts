@@ -194,7 +194,7 @@ test("a drift plan waits, other plans warn of spoiling it, and accepting drift d
   const enforce = await site.createPlan({ devices: ["drifted"], direction: "enforce" });
   expect((await site.approve(enforce)).state).toBe("held");
   const other = await site.plan((await change(["drifted"])).plan);
-  expect(other.cautions?.join()).toContain(`plan ${enforce.plan} is held for the window of calendar drifted`);
+  expect(other.cautions?.join()).toContain(`plan ${enforce.plan} is scheduled for the window of calendar drifted`);
   await site.api.post(`/plans/${enforce.plan}/withdraw`, {});
   expect((await site.apply(await site.createPlan({ devices: ["drifted"], direction: "accept" }))).state).toBe(
     "applied",
@@ -209,12 +209,14 @@ test("a calendar holds a change against other plans, until its plan ends or is l
   const second = await change(["kept"]);
   expect(await site.refusal(site.approve(second))).toMatchObject({
     code: "held-change",
-    message: expect.stringContaining(`plan ${first.plan} is held for the window of calendar kept from Sat 14 Jun 2031`),
+    message: expect.stringContaining(
+      `plan ${first.plan} is scheduled for the window of calendar kept from Sat 14 Jun 2031`,
+    ),
   });
   const refresh = await site.planOf(await site.api.post(`/plans/${first.plan}/refresh`, {}));
   expect((await site.approve(refresh)).state).toBe("held");
   expect(await endOf(first)).toBe("withdrawn");
-  expect((await site.refusal(site.approve(second))).message).toContain(`plan ${refresh.plan} is held`);
+  expect((await site.refusal(site.approve(second))).message).toContain(`plan ${refresh.plan} is scheduled`);
   await site.api.post(`/plans/${refresh.plan}/lift`, {});
   expect((await site.approve(second)).state).toBe("held");
   await site.api.post(`/plans/${second.plan}/withdraw`, {});

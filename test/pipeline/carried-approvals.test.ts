@@ -65,7 +65,7 @@ test("an ordinary approval stays with its plan, whose end is reported at once", 
   const held = await put();
   await approve(held, { ...SATURDAY, carry: false });
   const other = await lab.apply("set", "a", "/system/contact", "noc");
-  expect(other.text).toContain(`plan ${held.plan} is held`);
+  expect(other.text).toContain(`plan ${held.plan} is scheduled`);
   expect(await audited(lab, held, "plan.spoiled")).toContain(other.plan);
   expect(await spoiled(held)).toContain(`a was changed by plan ${other.plan}`);
   expect((await site.plan(held.plan)).state).toBe("held");
@@ -83,10 +83,10 @@ test("an unrelated change moves the approval to a new plan with the same window,
   expect(JSON.stringify(refusal)).toContain(second.plan);
   expect(await audited(lab, second, "plan.approve")).toContain(`carried over from plan ${first.plan}`);
 
-  expect((await lab.apply("set", "b", MTU, "1400")).text).toContain(`plan ${second.plan} is held`);
+  expect((await lab.apply("set", "b", MTU, "1400")).text).toContain(`plan ${second.plan} is scheduled`);
   const third = await successor(second, "waiting");
   expect(await spoiled(third)).toMatch(
-    /do not carry over: b: .*eth0 mtu: approved nothing -> 9000, now 1400 -> 9000$/u,
+    /no longer apply: b: .*eth0 mtu: approved nothing -> 9000, now 1400 -> 9000$/u,
   );
   expect(await site.refusal(approve(third))).toMatchObject({ code: "held-change" });
   expect(mtuOn(devices[0])).toBe("1400");
@@ -160,7 +160,7 @@ test("a plan that is found stale at its start is made again, and leaves the drif
 
 test("late devices get that change and nothing else, also after a restart", async () => {
   const { devices, lab, plan, comeBack } = await partial(["e1", "e2", "e3"], { until: "+2h" });
-  expect(plan.text).toContain('e2, e3, in desired state: create interfaces interface eth0 mtu "9000"');
+  expect(plan.text).toContain('e2, e3 (not read; from desired state)\n  + interfaces interface eth0 mtu "9000"');
   expect(await owedOf(plan)).toHaveLength(2);
   devices[1].edit(DRIFT);
   await comeBack(1);

@@ -56,7 +56,9 @@ test.each([
   const terms = { at: "+1h", until: "+2h", carry };
   await approve(first, terms);
   const { notice = "" } = await approve(second, terms);
-  expect(new RegExp(`plan ${first.plan} is also held for ${name}, .* tenure approve`, "u").test(notice)).toBe(warns);
+  expect(new RegExp(`plan ${first.plan} is also scheduled for ${name}, .* tenure approve`, "u").test(notice)).toBe(
+    warns,
+  );
 });
 
 test("a retry brings a dismissed change back", async () => {

@@ -80,7 +80,7 @@ describe("drift and dead devices", () => {
     await site.apply(missed);
     await device.setNetwork("reachable");
     const notice = (nodes: string): string =>
-      `late1: missed plan ${missed.plan}, and this plan does not send that change to ${nodes}. To send it, run: tenure plan refresh ${missed.plan}`;
+      `late1: did not get plan ${missed.plan}, and this plan does not send that change to ${nodes}. To send it, run: tenure plan refresh ${missed.plan}`;
 
     await write(vlan(10, "red"), mtu(9000));
     const next = await lab.put();

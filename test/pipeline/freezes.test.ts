@@ -196,17 +196,18 @@ test("ending a freeze keeps the windows and later freezes of its calendar, and s
   expect(review).not.toContain("zone rules");
 });
 
-test("old zone rules are reported in status, for a calendar, and for a plan with a window", async () => {
+test("old zone rules are reported in status and for a calendar, and for a plan only if its zone has changed", async () => {
   const old = `time zone rules (${process.versions.tz}) are more than a year old`;
   const status = await text("status");
   expect(status).toContain(`time zone Europe/Berlin, rules ${process.versions.tz}`);
   expect(status).toContain(old);
   expect((await change("fra1", 1100)).cautions).toEqual([]);
-  expect((await json(`set fra1 ${mtuPath()} 1150 --at 22:00`)).cautions).toEqual([expect.stringContaining(old)]);
+  expect((await json(`set fra1 ${mtuPath()} 1150 --at 22:00`)).cautions).toEqual([]);
   const put = `service put ${fileWith("west", calendarText("ams1", { ...weekly("sat"), zone: "America/Vancouver" }))}`;
-  expect(await text(`${put} --preview`)).toContain(old);
+  expect(await text(`${put} --preview`)).toContain(`time zone rules (${process.versions.tz})`);
   await apply(put);
-  expect((await change("ams1", 1100)).cautions).toContainEqual(expect.stringContaining(old));
+  const { cautions } = await change("ams1", 1100);
+  expect(cautions.join().includes("lack a change in America/Vancouver")).toBe(process.versions.tz < "2026b");
 });
 
 test("a hold, the reason from a workflow, the history and the audit log are in the team's zone", async () => {
@@ -214,7 +215,7 @@ test("a hold, the reason from a workflow, the history and the audit log are in t
   const first = await json(`${line} --at 2060-01-10T22:00`);
   await approve(first);
   const window = "from Sat 10 Jan 2060 22:00 CET until Sun 11 Jan 2060 02:00 CET";
-  expect((await approve(await json(line))).text).toContain(`is held for the maintenance window ${window}`);
+  expect((await approve(await json(line))).text).toContain(`is scheduled for the maintenance window ${window}`);
   setClock("2060-01-11T12:00Z");
   await site.fireDueTimers();
   expect(await site.waitForPlan(first.plan)).toMatchObject({

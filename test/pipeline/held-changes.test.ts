@@ -30,7 +30,7 @@ test("no twin, directory, file or edit sends it, also after a restart, until it 
   await site.restart();
   await lab.write("two.yaml", ...ruled("a-two", ["a"], [{ path: "/system/contact", value: "x" }]));
   const later = await put();
-  expect(later.text).toContain(`plan ${held.plan} is held for the maintenance window from`);
+  expect(later.text).toContain(`plan ${held.plan} is scheduled for the maintenance window from`);
   await expectHeldBy(held, later);
   await expectHeldBy(held, await lab.plan("service", "put", `${lab.path}/one.yaml`));
   await expectHeldBy(held, await lab.plan("set", "a", MTU, "9000"));
@@ -221,7 +221,7 @@ test("a prune neither ends a hold nor brings back one whose change was sent", as
   onTestFinished(() => void vi.useRealTimers());
   const prune = () => lab.tenure(0, "history", "prune", "--before", "2999-01-01T00:00:00Z");
   const report = await prune();
-  expect(report).toContain(`plan ${held.plan} has a held change`);
+  expect(report).toContain(`plan ${held.plan} has a scheduled change`);
   await expectHeldBy(held, later);
 
   for (const [, plan] of report.matchAll(/tenure plan lift (\S+)/gu)) await lab.tenure(0, "plan", "lift", plan);

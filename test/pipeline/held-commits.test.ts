@@ -123,7 +123,10 @@ test("unrelated merges pass held commits, which run in their own windows after a
   await early.shows("review", "success");
   await early.update();
   expect(early.comment()).toMatch(
-    new RegExp(`not in this plan: commit \\w+ \\(pull request 3\\), which plan ${sunday.plan} holds for.*06:00`, "u"),
+    new RegExp(
+      `not in this plan: commit \\w+ \\(pull request 3\\), whose plan ${sunday.plan} is scheduled for.*06:00`,
+      "u",
+    ),
   );
   expect(early.comment()).not.toContain("cancels plan");
   const passed = await early.merge();
@@ -160,7 +163,7 @@ test("the change of a withdrawn plan is listed apart, and no earlier review cove
   await submit(mtu("other", 2000, "eth1", ["r2"]));
   const pull = await open(mtu("third", 3000, "eth1"));
   await json("bob", "plan", "withdraw", held.plan);
-  await pull.shows("plan", "pending", "is no longer held");
+  await pull.shows("plan", "pending", "is no longer scheduled");
   await planOf(second, "held");
   await moveTo(2);
   await planOf(second, "applied");
@@ -269,7 +272,7 @@ test("a pull request that needs the held change waits, and one that reverts it e
   }
   const rival = await open(definition("size", 4000));
   expect(rival.comment()).toContain(`cancels plan ${plan}`);
-  expect(rival.comment()).not.toContain("becomes stale");
+  expect(rival.comment()).not.toContain("cannot run as approved");
 
   const revert = await open({ ...before, "net/added.yaml": null });
   expect(revert.comment()).toContain(`cancels plan ${plan}`);
@@ -332,7 +335,7 @@ test("before the merge, only a pull request with the same documents waits for a 
   const saturday = await open(mtu("uplink", 9000), windowAt(3));
   const held = await saturday.apply();
   const rival = await open(mtu("uplink", 4000));
-  await rival.shows("plan", "pending", `plan ${held.plan} of pull request 1 is held`);
+  await rival.shows("plan", "pending", `plan ${held.plan} of pull request 1 is scheduled`);
   expect(await rival.apply()).toMatchObject({ code: "ci-origin-held" });
   expect(await submit(mtu("other", 2000, "eth1"))).toMatchObject(ends("applied"));
   await planOf(held, "held");

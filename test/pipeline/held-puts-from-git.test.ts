@@ -371,7 +371,7 @@ test("a single file that has the held change is advised to leave it out", async 
   const { putDirectory, putSecond } = await repository("copy");
   await approve(await putDirectory(1, [2000, 9000]), HOLD);
   const { message } = await site.refusal(approve(await site.planOf(await putSecond(2, 9000))));
-  expect(message).toMatch(/undo the held change in the copy, and run: tenure service put COPY/u);
+  expect(message).toMatch(/undo the scheduled change in the copy, and run: tenure service put COPY/u);
 });
 
 test("a Git revert ends the hold, but a commit that only omits the operations does not", async () => {

@@ -74,7 +74,7 @@ test("a late device gets the change in its first window after it answers", async
   const { devices, plan } = await partial(["a1", "a2"], { calendar: weekly("sat") });
   await site.moveTo("2030-01-14");
   await comeBack(devices[1]);
-  await owes("a2", "is held for the window of calendar a1 from Sat 19 Jan 2030 22:00 UTC");
+  await owes("a2", "is scheduled for the window of calendar a1 from Sat 19 Jan 2030 22:00 UTC");
   expect(writesTo(devices[1])).toEqual([]);
   await site.moveTo("2030-01-19T22:00Z");
   await inState(plan, "applied");
@@ -90,7 +90,7 @@ test("after a late device has missed its window, neither it nor the next one is 
   await owes("b3", `is waiting for plan ${first.plan}`);
   const second = await successor(plan, "waiting");
   await site.moveTo("2030-02-16T23:00Z");
-  expect((await spoiled(second)).message).toContain(`plan ${first.plan} missed its window`);
+  expect((await spoiled(second)).message).toContain(`plan ${first.plan} was not sent in its window`);
   expect(await owes("b2", `Run: tenure plan refresh ${first.plan}`)).toMatchObject({ state: "blocked" });
   expect((await site.status()).alerts?.find(({ code }) => code === "window-missed")?.details?.join()).toContain(
     first.plan,
@@ -112,11 +112,11 @@ test("the late devices of a plan that missed its window wait for its retry", asy
   );
   const other = await put("c-other", ["c3"], [{ ...MTU, value: 1400 }]);
   expect((await site.plan(other.plan)).cautions?.join()).toContain(
-    `plan ${plan.plan} is held for the window of calendar c3`,
+    `plan ${plan.plan} is scheduled for the window of calendar c3`,
   );
   await site.moveTo("2030-03-16T23:00Z");
   await comeBack(down);
-  expect(await owes("c2", "missed its window")).toMatchObject({ state: "blocked" });
+  expect(await owes("c2", "was not sent in its window")).toMatchObject({ state: "blocked" });
   expect(writesTo(down)).toEqual([]);
   await site.api.post(`/plans/${plan.plan}/retry`, {});
   await inState(plan, "applied");
@@ -223,7 +223,7 @@ test("a plan warns that it spoils what a late device owes", async () => {
   const { plan } = await partial(["h1", "h2"], { rules: [MTU, CONTACT] });
   const edit = await put("h-other", ["h1", "h2"], [{ ...MTU, value: 1400 }], { policy: "per-device" });
   expect((await site.plan(edit.plan)).cautions?.join()).toContain(
-    `h2: this plan changes a part of what is still owed of plan ${plan.plan}`,
+    `h2: this plan changes a part of the pending change of plan ${plan.plan}`,
   );
 });
 
@@ -235,7 +235,7 @@ test("the stale plan of a late device is shown as one that will be planned again
   devices[1].edit(DRIFT);
   await site.drift(["i2"]);
   const cli = commandLine(site);
-  expect(await cli.ok("status")).toMatch(new RegExp(`${held.plan} +held \\(will be planned again\\)`, "u"));
+  expect(await cli.ok("status")).toMatch(new RegExp(`${held.plan} +scheduled \\(will be planned again\\)`, "u"));
   expect(await cli.ok(`plan show ${held.plan}`)).not.toMatch(/will be refused|tenure plan refresh/u);
   await site.moveTo("2030-06-08T22:00Z");
   await inState(plan, "applied");
@@ -275,7 +275,7 @@ test("a plan that awaits carried approvals says so, and other plans do not advis
   const { devices, plan } = await partialInWindow(["k1", "k2"], "2030-08-05");
   await comeBack(devices[0]);
   const late = await successor(plan, "waiting");
-  expect(late.waitsFor).toBe(`the approvals of plan ${plan.plan}, which are being carried over`);
+  expect(late.waitsFor).toBe(`the approvals of plan ${plan.plan}, which Tenure is transferring`);
   const other = await put("k-other", ["k2"], [CONTACT]);
   expect(await commandLine(site).ok(`plan show ${other.plan}`)).toContain(
     `Tenure sends it to k2 automatically. See: tenure plan show ${plan.plan}`,

@@ -89,7 +89,7 @@ test("a plan with carried approvals asks nobody, until the change is no longer t
   const third = await successor(second, "waiting");
   const again = await event(plan, "plan.waiting", 1);
   expect(again.data).toMatchObject({ plan: third.plan, digest: third.digest, status: "needs-approval" });
-  expect(again.text).toMatch(/asks for approval: Jumbo frames, b, CHG-1\. Cause: .*do not carry over/u);
+  expect(again.text).toMatch(/asks for approval: Jumbo frames, b, CHG-1\. Cause: .*no longer apply/u);
   expect(typesOf(plan)).toEqual(["plan.waiting", "plan.spoiled", "plan.waiting"]);
   expect(await inChat("mattermost", third)).toEqual([{ text: again.text }]);
 });

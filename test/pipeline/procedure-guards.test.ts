@@ -83,7 +83,7 @@ test("a held procedure holds its lasting change but not its drain, and a plan th
   const same = await lab.plan(`set held ${ETH0}/mtu 9000`);
   expect(await site.refusal(site.approve(same))).toMatchObject({ code: "held-change" });
   const rival = await lab.plan(`set held ${ETH0}/mtu 1400`);
-  expect(rival.remarks.join()).toContain(`plan ${plan.plan} is held`);
+  expect(rival.remarks.join()).toContain(`plan ${plan.plan} is scheduled`);
   await site.apply(rival);
   await eventually("the report", async () => (await site.status()).spoiled?.find((each) => each.plan === plan.plan));
 });

@@ -122,7 +122,7 @@ test("a held procedure outlasts other merges, and its revert cancels it", async 
   await merged(deleted(broken));
   expect(await origin()).toMatchObject({ unapplied: [{ plan, state: "held" }] });
 
-  const cancels = `Merging cancels procedure optic: plan ${plan}, which is held`;
+  const cancels = `Merging cancels procedure optic: plan ${plan}, which is scheduled`;
   const moved = Object.entries(procedure()).map(([name, text]) => [name.replace("optic", "moved"), text]);
   const move = await open({ ...deleted(procedure()), ...Object.fromEntries(moved) });
   expect(await move.plan()).toMatchObject({ procedure: "optic", procedureNotes: [`${cancels}.`] });

@@ -271,7 +271,11 @@ test("before the merge, a new commit does not send what was approved for a windo
   const held = await json("alice", "plan", "refresh", plan);
   await json("carol", "plan", "approve", held.plan, "--digest", held.digest, "--at", "+96h", "--until", "+98h");
   const other = await open("bob", file("uplink", 4000, ["r2"]));
-  await other.shows("plan", "pending", `plan ${held.plan} of pull request 1 is held for the maintenance window from`);
+  await other.shows(
+    "plan",
+    "pending",
+    `plan ${held.plan} of pull request 1 is scheduled for the maintenance window from`,
+  );
   await pull.push("alice", { ...file("uplink", 9000), ...file("other", 2000, ["r2"]) });
   await pull.plan();
   await pull.review("bob");
@@ -339,7 +343,7 @@ test.each(["after-merge", "before-merge"])("a device that is down catches up aft
   await r2.setNetwork("unreachable");
   const pull = await open("alice", file("a", 2000, ["r1", "r2"]), { options: { policy: "per-device" } });
   await pull.shows("plan", "success");
-  expect(JSON.stringify(forge.repository.pulls)).toMatch(/r2, in desired state: create .*mtu/u);
+  expect(JSON.stringify(forge.repository.pulls)).toMatch(/r2 \(not read; from desired state\).*\+ .*mtu/u);
   if (mode === "before-merge") {
     await pull.apply();
     await pull.shows("apply", "success", "is pending on r2");

@@ -29,6 +29,7 @@ async function labDevice(name, provider = "netconf", { settings, configXml } = l
   const access = { netconf: { address: `127.0.0.1:${device.port}` }, gnmi: { ...overTls, modules }, restconf: overTls };
   expect(await site.add({ name, provider, ...access[provider] })).toMatchObject({ kind: "completed" });
   await site.importOf(name);
+  return device;
 }
 
 async function shell(name, release) {
@@ -121,6 +122,36 @@ sw1
     expect(await cli.ok("service list")).not.toContain("VLAN 1");
   });
 
+  test("a fix of a compliance rule knows the management access of a router", async () => {
+    await labDevice("pe1", "netconf", labRouter);
+    const rule = { kind: "compliance", name: "dns", devices: "pe1", resource: "DNS", required: true };
+    const fix = { where: "size(value.servers) > 0", fix: { definition: "dns" } };
+    const resources = [{ kind: "DNS", spec: { servers: [{ address: "192.0.2.53" }] } }];
+    const documents = [
+      { ...rule, ...fix },
+      { kind: "definition", name: "dns", version: "1", resources },
+    ];
+    await cli.apply("service put @", documents.map((each) => JSON.stringify(each)).join("\n---\n"));
+    const text = await cli.ok("compliance --fix dns");
+    expect(text).toContain("192.0.2.53");
+    expect(text).not.toMatch(/management|warning/iu);
+  });
+
+  test("a device that is down gets one warning, and its change is shown like any other", async () => {
+    const down = await labDevice("down1");
+    await labDevice("up1");
+    await down.setNetwork("unreachable");
+    const syslog = resource("Syslog", "syslog", "down1, up1", { servers: [{ address: "192.0.2.50" }] });
+    const text = await printed("service put @ --policy per-device", syslog);
+    expect(text).toContain('create service syslog (servers "192.0.2.50")');
+    expect(text.match(/^Warning.*/gmu), text).toEqual([
+      expect.stringMatching(/down1: .* gets the change when it returns/u),
+    ]);
+    expect(text).toContain(`down1 (not read; from desired state)
+  + system logging remote-servers remote-server 192.0.2.50
+  +   config host "192.0.2.50"\n`);
+  });
+
   test("Tenure knows its management interface", async () => {
     const text = await cli.ok("set sw1 interfaces/interface[name=Management1]/config/enabled false");
     expect(text).toContain("Warning: sw1: this change may cut management access.");
@@ -132,6 +163,7 @@ sw1
     await site.apply(plan);
     const revert = await cli.plan(`plan revert ${plan.plan}`);
     expect(await cli.ok(`plan show ${revert.plan}`)).toMatch(new RegExp(`^sw1 +revert of plan ${plan.plan}$`, "mu"));
+    expect(revert.title).toBe(`revert plan ${plan.plan}: set interfaces interface Ethernet3 config mtu 9000`);
     const { rows } = await site.api.get(`/plans/${revert.plan}/review`);
     expect(rows[0]).toMatchObject({ text: "sw1", remark: `revert of plan ${plan.plan}` });
   });

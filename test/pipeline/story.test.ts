@@ -231,7 +231,7 @@ describe.concurrent("the pipeline", () => {
       mode: "record",
     });
     const { remarks } = await site.plan(waiting.plan);
-    expect(remarks).toMatchObject([expect.stringMatching(/^it is stale and will be refused: t1 /u)]);
+    expect(remarks).toMatchObject([expect.stringMatching(/^it is out of date and will be refused: t1 /u)]);
     expect(await site.apply(waiting)).toMatchObject({ state: "stale", remarks: [expect.stringMatching(/^t1 /u)] });
   });
 

@@ -53,7 +53,7 @@ export class TestRun {
       !(await condition(() => isAborting(state), this.#waitMs(), timer));
     if (this.#round === "rollback" && run.commitClass === "direct") {
       for (const step of ["rollback", "confirm"] as const)
-        this.#note({ step, verdict: "skipped", detail: "commit class direct has no confirmed commit" });
+        this.#note({ step, verdict: "skipped", detail: "the device has no confirmed commit" });
       return;
     }
     enterStep(state, "writing");

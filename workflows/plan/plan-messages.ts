@@ -224,7 +224,7 @@ function isUndecided(run: PlanRun): boolean {
 async function startHeld(run: PlanRun, args: ApplyArgs): Promise<MessageAnswer> {
   await settled(run);
   if (run.state !== PlanState.held || isTaken(run))
-    return wrongState(run, "is not held; plan apply starts only held plans");
+    return wrongState(run, "is not approved with --hold, so plan apply cannot start it");
   if ((run.window.at ?? 0) > workflowNow())
     return refused(
       "bad-window",

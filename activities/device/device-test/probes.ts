@@ -155,7 +155,7 @@ async function commit(attempt: DeviceAttempt, note: Note, unconfirmedMs: number 
       note("commit", "failed", "the pending commit ended with its session", lowerClass(attempt));
     throw error;
   }
-  note("commit", "passed", `a new login read the test value (${commitClass})`);
+  note("commit", "passed", "a new login read the test value");
 }
 
 /** Only NETCONF has a confirmed commit that is tied to its session. */

@@ -26,7 +26,8 @@ export function applyLines(plan: PlanDetail, view: CiJobView): readonly string[]
 
 function stateText({ plan, state, waitsFor }: PlanDetail, { awaitedWindow, awaitedStep }: CiJobView): string {
   if (state === PlanState.applying && awaitedStep !== undefined) return `Plan ${plan} waits at ${awaitedStep}`;
-  if (state === PlanState.held && waitsFor !== undefined) return `Plan ${plan} is approved, and held for ${waitsFor}.`;
+  if (state === PlanState.held && waitsFor !== undefined)
+    return `Plan ${plan} is approved, and scheduled for ${waitsFor}.`;
   if (state === PlanState.applying && awaitedWindow !== undefined)
     return `Plan ${plan} is applying, and continues in ${awaitedWindow}.`;
   return `Plan ${plan} is ${state}.`;

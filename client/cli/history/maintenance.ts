@@ -93,7 +93,7 @@ function pruneText(
     );
   for (const plan of heldPlans)
     lines.push(
-      `plan ${plan} has a held change, so it and later plans are kept. To lift the hold, run: tenure plan lift ${plan}`,
+      `plan ${plan} has a scheduled change, so it and later plans are kept. To release it, run: tenure plan lift ${plan}`,
     );
   return lines.join("\n");
 }

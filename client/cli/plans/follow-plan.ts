@@ -66,7 +66,11 @@ function progressText({ devices, counts, waitingFor, waitsOnlyForItself }: PlanP
     waiting === "" ? devices.length === 0 : devices.every(({ phase }) => phase === "waiting" || phase === "done");
   if (isIdle) return waiting;
   if (devices.length <= MAX_INLINE)
-    return `: ${devices.map(({ name, outcome, phase }) => `${name} ${outcome ?? phase}`).join(", ")}`;
-  const phases = devices.map(({ outcome, phase }) => outcome ?? phase);
+    return `: ${devices.map((device) => `${device.name} ${phaseText(device)}`).join(", ")}`;
+  const phases = devices.map(phaseText);
   return `: ${[...new Set(phases)].map((phase) => `${String(phases.filter((each) => each === phase).length)} ${phase}`).join(", ")}`;
+}
+
+function phaseText({ outcome, phase }: PlanProgressView["devices"][number]): string {
+  return outcome === "compensated" ? "undone" : (outcome ?? phase);
 }

@@ -28,7 +28,7 @@ const WIDTHS = { title: 36, devices: 16 };
 export function planTable(
   plans: readonly PlanSummary[],
   empty: string,
-  { full }: { readonly full?: true | undefined } = {},
+  { full, byStatus }: { readonly full?: true | undefined; readonly byStatus?: true } = {},
 ): string {
   const rows = plans.map((plan) => {
     const devices = deviceRanges(plan.devices);
@@ -36,7 +36,7 @@ export function planTable(
       plan.deviceCount > plan.devices.length || (!full && plan.deviceCount > 1 && devices.length > WIDTHS.devices);
     return [
       plan.plan,
-      stateCell(plan),
+      byStatus ? statusCell(plan) : stateCell(plan),
       full ? shownTitle(plan) : clipped(shownTitle(plan), WIDTHS.title),
       isCounted ? counted(plan.deviceCount, "device") : devices,
       ...(full ? [namesText(plan.services)] : []),
@@ -46,7 +46,11 @@ export function planTable(
     ];
   });
   const services = full ? ["services"] : [];
-  return table(["plan", "state", "title", "devices", ...services, "author", "since", "waiting for"], rows, empty);
+  return table(
+    ["plan", byStatus ? "status" : "state", "title", "devices", ...services, "author", "since", "waiting for"],
+    rows,
+    empty,
+  );
 }
 
 function isPending({ plan, state, change }: PlanSummary): boolean {
@@ -55,7 +59,7 @@ function isPending({ plan, state, change }: PlanSummary): boolean {
 
 function waitingCell(plan: PlanSummary): string {
   if (plan.isSuperseded === true) return `nothing. To close it: tenure plan withdraw ${plan.plan}`;
-  return isPending(plan) ? "late devices" : (plan.waitsFor ?? "");
+  return isPending(plan) ? "devices that are down" : (plan.waitsFor ?? "");
 }
 
 function stateCell(plan: PlanSummary): string {
@@ -66,6 +70,15 @@ function stateCell(plan: PlanSummary): string {
   return staleBecause === undefined ? state : `${state} (stale)`;
 }
 
+const OPEN_STATUSES: Readonly<Partial<Record<PlanState, string>>> = { waiting: "needs approval", held: "scheduled" };
+
+/** The status of its change. The plan of one device that was down has the status that fits its own state. */
+function statusCell({ plan, state, change, isSuperseded, isPlannedAgain }: PlanSummary): string {
+  if (isSuperseded === true) return "superseded";
+  const status = change?.plan === plan ? change.status.replace("-", " ") : (OPEN_STATUSES[state] ?? state);
+  return isPlannedAgain === true ? `${status} (will be planned again)` : status;
+}
+
 export function decisionText({ plan, state, waitsFor }: DecisionAnswer): string {
   if (waitsFor === undefined) return `Plan ${plan} is ${state}.`;
   return `Plan ${plan} is ${state === PlanState.waiting ? "waiting:" : `${state}, waiting for`} ${waitsFor}.`;
@@ -74,9 +87,11 @@ export function decisionText({ plan, state, waitsFor }: DecisionAnswer): string 
 export function createdText(
   { author, requestedBy, agent, opened }: Pick<PlanSummary, "author" | "requestedBy" | "agent" | "opened">,
   window: PlanDetail["requestedWindow"],
+  commit?: string,
 ): string {
   const when = window === undefined ? timeText(opened) : `to be applied ${requestedText(window, shownZone())}`;
-  return `Created by ${peopleText(author, { requestedBy, agent })}, ${when}.`;
+  const source = commit === undefined ? "" : ` from commit ${commit}`;
+  return `Created by ${peopleText(author, { requestedBy, agent })}${source}, ${when}.`;
 }
 
 /** A comment that fits in the heading, and cannot end its parentheses there. */
@@ -87,13 +102,15 @@ export function isTicket(comment: string | undefined): boolean {
 /** The window, and the facts outside the digest. Texts of people are quoted, so that none reads as a fact. */
 export function stateLines(plan: PlanDetail): readonly string[] {
   const until = plan.state === PlanState.held ? undefined : plan.window?.until;
-  const created = createdText(plan, plan.requestedWindow);
+  const commit = plan.commit && commitText(plan.commit);
+  const link = plan.commit?.url;
+  const created = createdText(plan, plan.requestedWindow, link === undefined ? commit : undefined);
   return [
     plan.state === PlanState.waiting ? `${created} ${stateText(plan)}` : created,
     ...(plan.comment === undefined || isTicket(plan.comment) ? [] : [`Comment: ${JSON.stringify(plan.comment)}`]),
     ...(shownTitle(plan) === plan.title ? [] : [`Summary: ${JSON.stringify(plan.title)}`]),
     ...(plan.commit?.pullRequest === undefined ? [] : [`Pull request: ${plan.commit.pullRequest.url}`]),
-    ...(plan.commit === undefined ? [] : [`Commit: ${commitText(plan.commit)}`]),
+    ...(link === undefined ? [] : [`Commit: ${link}`]),
     ...(plan.commitAuthors?.length ? [`Commit authors: ${plan.commitAuthors.join(", ")}`] : []),
     ...(plan.follows === undefined
       ? []
@@ -121,11 +138,16 @@ export function verdictLines(plan: PlanDetail): readonly string[] {
     ];
   const where = plan.policy === "per-device" ? " for the affected devices" : "";
   const fate = plan.isPlannedAgain === true ? "planned again under its approvals" : `refused${where}`;
-  return [`The plan is stale and will be ${fate}: ${reasons.join("; ")}`, ...state, ...outcomeLines(plan.outcomes)];
+  return [
+    `The plan is out of date and will be ${fate}: ${reasons.join("; ")}`,
+    ...state,
+    ...outcomeLines(plan.outcomes),
+  ];
 }
 
 function stateText({ state, waitsFor, since, approvals }: PlanDetail): string {
   if (waitsFor === undefined) return `State: ${state} since ${timeText(since)}.`;
+  if (state === PlanState.held) return `Scheduled: it waits for ${waitsFor}.`;
   if (state !== PlanState.waiting) return `State: ${state}, waiting for ${waitsFor}.`;
   return approvals.some(({ kind }) => kind === "approval")
     ? `Waiting for approval: ${waitsFor}.`
@@ -140,7 +162,7 @@ function byText(decision: NonNullable<PlanDetail["rejection"]>): string {
 function approvalText(approval: PlanApproval): string {
   const { kind, what, message, teamsOnly, carry, carriedFrom } = approval;
   const lasts = carry === true ? ", while the change is the same" : "";
-  const by = byText(approval) + (carriedFrom === undefined ? lasts : `, carried over from plan ${carriedFrom}`);
+  const by = byText(approval) + (carriedFrom === undefined ? lasts : `, for the same change in plan ${carriedFrom}`);
   if (kind === "refusal") return `Refused: ${what} ${by}: ${message ?? ""}`;
   const verb = teamsOnly === undefined ? "Approved" : `Approved for team ${teamsOnly.join(", ")} only,`;
   return message === undefined ? `${verb} ${by}.` : `${verb} ${by}: ${JSON.stringify(message)}`;
@@ -206,8 +228,10 @@ function deviceLines(
   { name, kind, message, warnings = [], differences, undo = [], test, state }: PlanOutcome,
 ): readonly string[] {
   const detail = message?.startsWith(`${name}: `) ? message.slice(name.length + 2) : message;
+  // A device test undoes its own change.
+  const isTested = test !== undefined && kind === "compensated";
   return [
-    `${label}: ${kind}${detail === undefined ? "" : `, ${detail}`}`,
+    `${label}: ${isTested ? "tested" : kind}${detail === undefined ? "" : `, ${detail}`}`,
     ...(kind === "applied" ? [] : [`  state: ${deviceStateText(kind, differences.length > 0)}`]),
     ...warnings.map((warning) => `  warning: ${warning}`),
     ...differences.map(

@@ -10,10 +10,11 @@ type ShownPlan = Pick<PlanDetail, "plan" | "change" | "isProcedure" | "reason">;
 
 const MAX_RUNS = 10;
 
-/** Empty unless a run was retried, or failed in another plan of the change. */
+/** Empty unless a run was retried, or failed in another plan of the change. One that was only planned again needs `full`. */
 export function runLines(plan: ShownPlan, { full }: { readonly full?: true | undefined }): readonly string[] {
   const runs = plan.change?.runs ?? [];
-  const hasFailed = ({ state }: PlanRunView): boolean => state !== PlanState.applied && state !== PlanState.applying;
+  const quiet: readonly PlanState[] = [PlanState.applied, PlanState.applying, ...(full ? [] : [PlanState.stale])];
+  const hasFailed = ({ state }: PlanRunView): boolean => !quiet.includes(state);
   if (!runs.some((run) => run.isRetry || (run.plan !== plan.plan && hasFailed(run)))) return [];
   const shown = full ? runs : runs.slice(-MAX_RUNS);
   const omitted = runs.length - shown.length;

@@ -87,7 +87,7 @@ function statusText(status: StatusView): string {
     ),
     ...failedReadsText(status.devices),
     ...(status.freezes === undefined ? [] : [linesText(status.freezes.map(freezeLine))]),
-    planTable([...status.openPlans, ...(status.pendingPlans ?? [])], "no open plans"),
+    planTable([...status.openPlans, ...(status.pendingPlans ?? [])], "no open plans", { byStatus: true }),
     ...planningText(status),
     ...(failedPlans.length === 0 ? [] : [`failed plans\n${planTable(failedPlans, "")}`]),
     ...approvedChangesText(status),

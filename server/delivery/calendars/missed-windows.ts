@@ -37,6 +37,6 @@ export async function missedWindowAlerts(context: CacheContext): Promise<readonl
     lines.push(`${plan}: ${view.latest.reason ?? view.state}. Run: tenure plan ${command} ${plan}`);
   }
   if (lines.length === 0) return [];
-  const message = `${counted(lines.length, "plan")} missed a maintenance window`;
+  const message = `a maintenance window ended before ${counted(lines.length, "plan")} could be sent`;
   return [{ code: "window-missed", severity: "warning", message, details: lines.slice(-SHOWN_PLANS) }];
 }

@@ -137,7 +137,8 @@ export async function readDocuments(
 function refuseForeignRepairs({ repair }: SubmissionDocument, scope: DocumentScope): void {
   const foreign = typeof repair === "object" ? repair.filter((name) => !scope("services", name)) : [];
   if (foreign.length === 0) return;
-  const reason = "this commit is held or leaves out a held one, so it puts only the documents of its first plan";
+  const reason =
+    "this commit is scheduled or leaves out a scheduled one, so it puts only the documents of its first plan";
   throw new RefusedError(`cannot repair ${foreign.join(", ")}: ${reason}. Repeat the put once it is applied`, []);
 }
 

@@ -142,9 +142,9 @@ export async function prepareLargePlans(context: RequestContext): Promise<void> 
 
 function staleRemarks({ staleBecause, policy, isPlannedAgain: isReplaced }: PlanSummary): readonly string[] {
   if (staleBecause === undefined) return [];
-  if (isReplaced === true) return [`it is stale and will be planned again: ${staleBecause.join("; ")}`];
+  if (isReplaced === true) return [`it is out of date and will be planned again: ${staleBecause.join("; ")}`];
   const where = policy === "per-device" ? " for the affected devices" : "";
-  return [`it is stale and will be refused${where}: ${staleBecause.join("; ")}`];
+  return [`it is out of date and will be refused${where}: ${staleBecause.join("; ")}`];
 }
 
 async function remarksOn(

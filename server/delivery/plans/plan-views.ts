@@ -84,7 +84,7 @@ export async function waitsFor(context: GoalContext, view: PlanView): Promise<st
     return awaitedStart(context, view).catch((error: unknown) => reasonsLine(notChecked(error)));
   if (state !== PlanState.waiting) return undefined;
   if (await awaitsCarriedApprovals(store, view))
-    return `the approvals of plan ${plan.follows ?? ""}, which are being carried over`;
+    return `the approvals of plan ${plan.follows ?? ""}, which Tenure is transferring`;
   const needs: Needs = plan.approval ?? { approvals: 1 };
   const given =
     needs.approvals === 1 && needs.teams === undefined ? [] : givenApprovals(await store.approvals(plan.plan));

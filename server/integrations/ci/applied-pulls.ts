@@ -63,7 +63,7 @@ export async function heldError(context: CiContext, holder: CiJob): Promise<Requ
     const window = await heldFor(context, last);
     return conflict(
       ORIGIN_HELD,
-      `plan ${plan} of pull request ${String(commit.pullRequest?.number)} is held for ${window}`,
+      `plan ${plan} of pull request ${String(commit.pullRequest?.number)} is scheduled for ${window}`,
       `update this branch once that pull request is applied and merged, or run: tenure plan withdraw ${plan}`,
     );
   }

@@ -106,7 +106,7 @@ export class UpkeepService {
 function pruneSummary({ dropped, documents, heldPlans, keptFor = [] }: HistoryPruneReport): string {
   return [
     `pruned ${String(dropped?.revisions ?? 0)} revisions and ${String(documents.count)} documents`,
-    ...(heldPlans === undefined ? [] : [`plans were kept for the held changes of ${heldPlans.join(", ")}`]),
+    ...(heldPlans === undefined ? [] : [`plans were kept for the scheduled changes of ${heldPlans.join(", ")}`]),
     ...keptFor.map(({ plan, revision }) => `revision ${String(revision)} was kept for the unfinished plan ${plan}`),
   ].join("; ");
 }

@@ -163,7 +163,13 @@ describe("plan show", () => {
   });
 
   test("names a run that failed in another plan of the change", () => {
-    expect(lines([run("stale", { plan: "p-0" }), run("applied")])[1]).toContain("in plan p-0: stale");
+    expect(lines([run("aborted", { plan: "p-0" }), run("applied")])[1]).toContain("in plan p-0: aborted");
+  });
+
+  test("leaves a run that was only planned again to the full form", () => {
+    const runs = [run("stale", { plan: "p-0" }), run("applied")];
+    expect(lines(runs)).toEqual([]);
+    expect(lines(runs, {}, { full: true })[1]).toContain("in plan p-0: stale");
   });
 
   test("says that runs are pruned or left out", () => {

@@ -131,9 +131,7 @@ export function changeWeek(gitea: () => Gitea, modes: readonly string[]): void {
     await edge3.setNetwork("unreachable");
     edge3.edit(interfaceXml("eth1", "<description>spare</description>"));
     const ntp = await open("alice", "ntp", ntpFile("192.0.2.2"), termsAfter("## Wednesday"));
-    outputs.push(
-      linesOf((await ntp.says(/Approved by/u)).replaceAll("\\", ""), /edge2, edge3.*(?:read|desired state)/u),
-    );
+    outputs.push(linesOf((await ntp.says(/Approved by/u)).replaceAll("\\", ""), /edge2, edge3: could not be read/u));
     const rollout = await release(ntp, 5, "applying");
     await ntp.status("apply", "pending", rollout.commit.id);
     await rest(2);

@@ -161,7 +161,7 @@ export function pullRequestFlow(gitea: () => Gitea): void {
       await lab.json("bob", "plan", "approve", held.plan, "--digest", held.digest, "--at", "+96h", "--until", "+98h");
       const { head, number } = await open("wednesday", { "net/README.md": "Unrelated\n" });
       expect((await plan(number, await mergeResult(head))).code).toBe(0);
-      expect(await comment(number)).toMatch(/not in this plan: commit .* holds for the maintenance window/u);
+      expect(await comment(number)).toMatch(/not in this plan: commit .* is scheduled for the maintenance window/u);
       await approve("bob", number);
       const merged = await lab.repository.merge("alice", number);
       expect(await apply(merged)).toMatchObject({ code: 0, notes: [] });

@@ -6,7 +6,7 @@ import { errorAnswer, failureBody } from "../../../server/base/request-error.ts"
 import { readInput } from "../../../server/base/read-input.ts";
 import { FailureType } from "../../../contract/failure.ts";
 import { CliError } from "../../../client/cli-error.ts";
-import { outcomeLines } from "../../../client/cli/plans/plan-text.ts";
+import { outcomeLines, stateLines } from "../../../client/cli/plans/plan-text.ts";
 import { reportError } from "../../../client/cli/session.ts";
 import { table } from "../../../client/cli/output/table.ts";
 import { valueText } from "../../../client/cli/output/value-text.ts";
@@ -98,4 +98,21 @@ test("the completion script runs in bash", async () => {
 test("an empty string and a leaf of type empty are visible", () => {
   expect(valueText({ kind: "plain", type: "string", text: "" })).toBe('""');
   expect(valueText({ kind: "plain", type: "empty", text: "" })).toBe("present");
+});
+
+test("a commit needs a line of its own only for its link", () => {
+  const plan = {
+    state: "waiting",
+    author: "bob",
+    opened: "2030-01-02T03:04:05Z",
+    waitsFor: "1 approval",
+    approvals: [],
+  };
+  const id = "1a2b3c4d5e6f".repeat(3);
+  expect(stateLines({ ...plan, commit: { id } })).toEqual([
+    "Created by bob from commit 1a2b3c4d5e6f, 2030-01-02 03:04:05Z. It needs 1 approval.",
+  ]);
+  expect(stateLines({ ...plan, commit: { id, url: "https://git.example/c" } })[1]).toBe(
+    "Commit: https://git.example/c",
+  );
 });

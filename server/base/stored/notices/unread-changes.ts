@@ -1,5 +1,5 @@
 /** The effects and operations that a plan shows in place of the section of a device that was not read. */
-import { deviceRanges } from "../../../../plan/review/device-ranges.ts";
+import { unreadNotice } from "../../../../plan/review/unread-devices.ts";
 import { counted } from "../../../../plan/text/value-text.ts";
 import type { DeviceId } from "../../../../services/desired-state.ts";
 
@@ -22,8 +22,8 @@ export function unreadNotices(
   names: ReadonlyMap<DeviceId, string>,
 ): readonly string[] {
   const notices = shown.map(({ text, devices }) => {
-    const ranges = deviceRanges(devices.map((id) => names.get(id) ?? id));
-    return `${ranges}, in desired state: ${text}.`;
+    const own = devices.map((id) => names.get(id) ?? id);
+    return unreadNotice(own, text);
   });
   if (omitted === 0) return notices;
   return [...notices, `${counted(omitted, "more change")} not shown; a smaller change shows them.`];

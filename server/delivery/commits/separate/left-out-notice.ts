@@ -9,7 +9,7 @@ interface LeftOutCommit extends Readonly<Record<"commit" | "plan" | "change", st
 
 export function leftOutNotice({ commit, plan, state, window, change }: LeftOutCommit): string {
   const opening = `not in this plan: commit ${commit}`;
-  if (window !== undefined) return `${opening}, which plan ${plan} holds for ${window}. It changes ${change}`;
+  if (window !== undefined) return `${opening}, whose plan ${plan} is scheduled for ${window}. It changes ${change}`;
   const next = state === PlanState.waiting ? "approve that plan" : `run: tenure plan refresh ${plan}`;
   return `${opening}, whose plan ${plan} is ${state}. It changes ${change}. To apply it, ${next}`;
 }

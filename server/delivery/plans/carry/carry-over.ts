@@ -25,7 +25,7 @@ export async function carryOver(context: RequestContext, view: PlanView): Promis
   if (refusals.length === 0 && lateDevice === undefined) return;
   if ((await findPlan(store, plan)).state !== PlanState.waiting) return;
   const reason = refusals.join("; ") || "it needs further approvals";
-  await recordFact(store, plan, "Spoiled", `the approvals of plan ${follows} do not carry over: ${reason}`);
+  await recordFact(store, plan, "Spoiled", `the approvals of plan ${follows} no longer apply: ${reason}`);
 }
 
 /** A later change may have replaced a part of the one that the device owes. */

@@ -94,7 +94,7 @@ function revertReason({ view, heldFor, reverted }: ContradictedHold): Reason {
     code: "held-change",
     subject: { kind: "plan", name: plan },
     message:
-      `plan ${plan} is held for ${heldFor}, and will change ${namesText(reverted)}. ` +
+      `plan ${plan} is scheduled for ${heldFor}, and will change ${namesText(reverted)}. ` +
       `This put changes nothing and cannot stop it. To stop it, run: ${remedy}`,
     remedy,
   };

@@ -150,7 +150,7 @@ async function heldReason(
   const { store } = context;
   const commit = await planCommit(store, view.plan);
   const source = commit === undefined ? "" : ` of ${commitText(commit.link)}`;
-  const state = view.state === PlanState.held ? "is held" : `(${view.state}) was approved`;
+  const state = view.state === PlanState.held ? "is scheduled" : `(${view.state}) was approved`;
   const remedy = `tenure plan lift ${plan}`;
   const { advice, alternative } = isRefreshed ? REFRESH_ADVICE : await adviceFor(store, view, sender);
   const name = (await store.device(device))?.name ?? device;
@@ -180,7 +180,7 @@ async function adviceFor(store: GraphStore, held: PlanView, sender: Sender): Pro
     advice:
       "This plan would send its change too. Plan again once it is applied. " +
       "To send both together, give this change the same or a later window, and only then run",
-    alternative: `. To go first, also revert commit ${shortCommit(commit.link.id)}, which cancels the held plan`,
+    alternative: `. To go first, also revert commit ${shortCommit(commit.link.id)}, which cancels the scheduled plan`,
   };
 }
 
@@ -208,7 +208,7 @@ async function revertAdvice(store: GraphStore, held: PlanView): Promise<string> 
 async function ownChangeAdvice(store: GraphStore, held: PlanView, sender: Sender): Promise<string> {
   const own = await plannedPut(store, sender.view?.plan);
   if (own !== undefined && own.directories === undefined && !own.isRefresh)
-    return ". To send only your change, copy the file, undo the held change in the copy, and run: tenure service put COPY";
+    return ". To send only your change, copy the file, undo the scheduled change in the copy, and run: tenure service put COPY";
   const put = await plannedPut(store, held.plan);
   if (put?.directories === undefined) return "";
   const option = put.commit === undefined ? "" : " --commit HEAD";

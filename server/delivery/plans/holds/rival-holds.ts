@@ -16,8 +16,8 @@ export async function rivalHoldWarning(context: HoldContext, view: PlanView): Pr
     const names = new Set([...(await lostTo(context, view, other)), ...(await lostTo(context, other, view))]);
     if (names.size === 0) continue;
     return (
-      `plan ${other.plan.plan} is also held for ${namesText([...names])}, and the plan that runs first can make the ` +
-      "other stale. To apply both, refresh them and use tenure approve"
+      `plan ${other.plan.plan} is also scheduled for ${namesText([...names])}, and the plan that runs first can invalidate ` +
+      "the other. To apply both, refresh them and use tenure approve"
     );
   }
   return undefined;

@@ -45,7 +45,7 @@ export async function staleHoldWarnings(
     const names = (await unlessPruned(staleDevices(context, view, writer))) ?? [];
     if (names.length === 0) continue;
     warnings.push(
-      `plan ${plan} is held for ${await heldFor(context, view)}, and becomes stale if this plan changes ${namesText(names)} first. ` +
+      `plan ${plan} is scheduled for ${await heldFor(context, view)}, and cannot run as approved if this plan changes ${namesText(names)} first. ` +
         (await replanAdvice(context, view)),
     );
   }
@@ -53,7 +53,7 @@ export async function staleHoldWarnings(
     const names = (await unlessPruned(spoiledLateDevices(context, view, writer))) ?? [];
     if (names.length === 0) continue;
     warnings.push(
-      `${namesText(names)}: this plan changes a part of what is still owed of plan ${view.plan.plan}. ` +
+      `${namesText(names)}: this plan changes a part of the pending change of plan ${view.plan.plan}. ` +
         "The rest then needs a new approval",
     );
   }

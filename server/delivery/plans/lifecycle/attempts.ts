@@ -100,7 +100,7 @@ export function attemptSteps(context: RequestContext): Omit<ChangeActivities, "a
     async failAttempt(attempt) {
       slots.release(holder(attempt));
       if (attempt.device !== undefined || (await dueWork(context, attempt)) === undefined) return;
-      const message = "it is stale, and planning it again failed. Tenure keeps trying";
+      const message = "it is out of date, and planning it again failed. Tenure keeps trying";
       await recordFact(context.store, attempt.plan, "Spoiled", message);
     },
   };

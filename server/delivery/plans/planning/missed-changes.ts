@@ -65,5 +65,5 @@ function noticeText(
       ? `To send it, run: tenure plan refresh ${plan}`
       : `Tenure sends it to ${deviceRanges(late)} automatically. See: tenure plan show ${plan}`;
   const nodes = namesText(paths.map(pathWords));
-  return `${deviceRanges(devices)}: missed plan ${plan}, and this plan does not send that change to ${nodes}. ${advice}`;
+  return `${deviceRanges(devices)}: did not get plan ${plan}, and this plan does not send that change to ${nodes}. ${advice}`;
 }

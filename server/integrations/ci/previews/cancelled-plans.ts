@@ -30,7 +30,7 @@ export async function cancelledPlans(context: CiContext, draft: Draft): Promise<
     const { plan } = view.plan;
     const warning =
       `merging this pull request cancels plan ${plan} of ${commitText(link)}, because it reverts or alters that change. ` +
-      `That plan is held for ${await heldFor(context, view)}, and this one does not inherit that condition`;
+      `That plan is scheduled for ${await heldFor(context, view)}, and this one does not inherit that condition`;
     cancelled.push({ plan, warning });
   }
   return cancelled;

@@ -179,7 +179,7 @@ async function unappliedSince(context: CiContext, draft: Draft): Reasons {
   const independent = absent.length === 0 ? [] : await independentCommits(context, draft);
   const id = absent.filter((each) => !independent.includes(each)).at(-1);
   if (id === undefined) return [];
-  const why = merged.includes(id) ? "was merged and is not applied" : "is no longer held";
+  const why = merged.includes(id) ? "was merged and is not applied" : "is no longer scheduled";
   const message = `commit ${shortCommit(id)} ${why}, so this plan would include its changes`;
   return [{ code: "commit-missing", subject: { kind: "commit", name: id }, message }];
 }

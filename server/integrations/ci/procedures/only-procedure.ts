@@ -74,7 +74,7 @@ async function directoryChanges(context: CiContext, job: CiJob, put: DirectoryPu
   return (await heldIn(context, job.directory))
     .map(({ separate }) => separate.commit)
     .filter(({ link, unmerged }) => unmerged !== true && put.commit.ancestors.includes(link.id) && !kept.has(link.id))
-    .map(({ link }) => `the revert of held commit ${commitText(link)}`);
+    .map(({ link }) => `the revert of scheduled commit ${commitText(link)}`);
 }
 
 async function compile(

@@ -49,6 +49,6 @@ export async function attemptOf({ store }: CiContext, job: CiJob): Promise<Attem
 
 /** Such as `plan p-7k2m4xqa, which is applied`. */
 export function attemptText({ job, view }: Attempt): string {
-  if (view !== undefined) return `plan ${view.plan.plan}, which is ${view.state}`;
+  if (view !== undefined) return `plan ${view.plan.plan}, which is ${view.state === "held" ? "scheduled" : view.state}`;
   return job.result?.kind === "planned" ? `plan ${job.result.plan ?? ""}` : `job ${job.id}`;
 }
