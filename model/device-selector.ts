@@ -1,4 +1,4 @@
-/** Device selectors: comma-separated terms that must all hold, such as `role=leaf,site in (ams,fra)`. */
+/** Device selectors: comma-separated terms that must all hold, such as `role=leaf,site in (ams,fra)`, or a list of names. */
 import { LABEL_KEY, LABEL_VALUE, type Labels } from "./device-metadata.ts";
 import { type Result, failure, ok } from "./diagnostic.ts";
 import { wildcardTest } from "./wildcard.ts";
@@ -20,6 +20,7 @@ interface Term {
 
 export type SelectorDiagnosticCode = "selector-syntax" | "selector-empty" | "selector-label" | "selector-limit";
 
+const NAME = /^[A-Za-z0-9][\w.-]*$/u;
 const MAX_LENGTH = 4096;
 const SHOWN_VALUES = 12;
 const MAX_COMPARISONS = 5_000_000;
@@ -30,7 +31,17 @@ const parsed = { byText: new Map<string, Result<readonly Term[]>>(), characters:
 
 /** A device name has none of these characters. */
 export function isSelector(text: string): boolean {
-  return /[=!*(]/u.test(text);
+  return /[=!*(,]/u.test(text);
+}
+
+/** The names of a list such as `r1,r2`. Any other selector, and a single name, is returned as it is. */
+export function namesIn(text: string): readonly string[] {
+  return listedNames(text) ?? [text];
+}
+
+function listedNames(text: string): readonly string[] | undefined {
+  const names = text.split(",").map((name) => name.trim());
+  return names.length > 1 && names.every((name) => NAME.test(name)) ? [...new Set(names)] : undefined;
 }
 
 export function parseSelector(text: string): Result<readonly Term[]> {
@@ -47,12 +58,14 @@ export function parseSelector(text: string): Result<readonly Term[]> {
 }
 
 function readSelector(text: string): Result<readonly Term[]> {
+  const names = listedNames(text);
+  if (names !== undefined) return ok([{ label: undefined, ...valueTests(names), isNegated: false }]);
   const terms = text.length > MAX_LENGTH ? [undefined] : splitTerms(text).map((term) => parseTerm(term.trim()));
   if (terms.every((term) => term !== undefined)) return ok(terms);
   return selectorError(
     "selector-syntax",
     `invalid selector ${JSON.stringify(text.slice(0, 200))}`,
-    "KEY=VALUE, KEY!=VALUE, KEY in (A,B), KEY notin (A,B) or a name with *, joined by commas",
+    "KEY=VALUE, KEY!=VALUE, KEY in (A,B), KEY notin (A,B) or a name with *, joined by commas; or only names, as in r1,r2",
   );
 }
 
@@ -122,13 +135,16 @@ export function selects(nameOrSelector: string, device: SelectableDevice): boole
     : nameOrSelector === device.name;
 }
 
-/** The matching devices of the whole inventory, in order. Errors: no match, or a label that no device has. */
+/** The matching devices of the whole inventory, in order. Errors: no match, or a label or listed name that no device has. */
 export function selectDevices<D extends SelectableDevice>(
   selector: string,
   devices: readonly D[],
 ): Result<readonly D[]> {
   const terms = parseSelector(selector);
   if (terms.kind === "error") return terms;
+  const missing = listedNames(selector)?.find((name) => !devices.some((device) => device.name === name));
+  if (missing !== undefined)
+    return selectorError("selector-empty", `there is no device ${missing}`, "names that tenure device list shows");
   const unknown = terms.value.find(
     ({ label, isNegated }) =>
       isNegated && label !== undefined && devices.every((device) => labelOf(device, label) === undefined),
@@ -171,6 +187,7 @@ function labelOf({ labels = {} }: SelectableDevice, key: string): string | undef
 
 function knownValues(label: string | undefined, devices: readonly SelectableDevice[]): string {
   const values = new Set(label === undefined ? [] : devices.flatMap((device) => labelOf(device, label) ?? []));
+  if (label === "name" && values.size === 0) return "a label before the operator; to name devices, write r1,r2";
   if (label === undefined || values.size === 0) return "names and labels that tenure device list shows";
   return `a value of ${label}: ${[...values].sort().slice(0, SHOWN_VALUES).join(", ")}`;
 }

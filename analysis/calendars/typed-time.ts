@@ -1,6 +1,6 @@
 /** Reads a time as an engineer types it. A time without an offset is in the team's zone. */
 import { DateTime } from "luxon";
-import { parseDuration } from "../../model/duration.ts";
+import { parseSpan } from "../../model/duration.ts";
 import { exactInstants, readLocalTime, readingAt } from "../../services/documents/calendars/local-time.ts";
 import { zoneName } from "../../plan/text/time-text.ts";
 
@@ -20,6 +20,7 @@ const DAYS_FROM_NOW = new Map([
   ["tomorrow", 1],
 ]);
 const DAY_MS = 86_400_000;
+const MAX_SPAN_YEARS = 50;
 
 /** The time of day, and the name of a zone after it, as Tenure prints it: `22:00 cet`, `22:00 utc+5:45`, `22:00:00z`. */
 const NAMED_ZONE = /^(.*:\d\d(?:\.\d{3})?) ?(z|[a-z]{3,5}|utc[+-][\d:]+)$/u;
@@ -31,8 +32,7 @@ export function readTypedTime(typed: string, context: TimeContext): number | str
     .replace(/[\s,]+/gu, " ")
     .trim();
   if (text === "now") return context.now;
-  const duration = /^[+-]/u.test(text) ? parseDuration(text.slice(1)) : undefined;
-  if (duration !== undefined) return context.now + (text.startsWith("+") ? duration : -duration);
+  if (/^[+-]/u.test(text)) return fromNow(typed.trim(), context.now);
 
   const [, local = text, name] = NAMED_ZONE.exec(text) ?? [];
   const isUtc = name === "utc" || name === "z";
@@ -50,6 +50,15 @@ export function readTypedTime(typed: string, context: TimeContext): number | str
     named ??
     `${typed}: the team's zone ${zone} has ${zoneName(first, zone)} then; omit the zone, or give a date and an offset`
   );
+}
+
+/** `-6M` is refused: it may mean months, and `history prune` must not take it for minutes. */
+function fromNow(typed: string, now: number): number | string {
+  const span = /^.\d+M$/u.test(typed) ? undefined : parseSpan(typed.slice(1).toLowerCase());
+  if (span === undefined)
+    return `${typed} is not a time; count from now in w, d, h, m (minutes) or s, as in -400d or +1h30m`;
+  if (span > MAX_SPAN_YEARS * 366 * DAY_MS) return `${typed} is more than ${String(MAX_SPAN_YEARS)} years from now`;
+  return typed.startsWith("+") ? now + span : now - span;
 }
 
 /** A reading is what the zone's clocks show, as milliseconds. A date alone means its midnight. */

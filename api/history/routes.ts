@@ -3,7 +3,7 @@ import type { Logger } from "pino";
 import { blame, childNodes } from "../../server/intent/history/blame.ts";
 import { configurationText } from "../../server/inventory/history/desired-configuration.ts";
 import { diffRevisions } from "../../server/intent/history/diff-revisions.ts";
-import { listRevisions, nodeHistory } from "../../server/intent/history/list-history.ts";
+import { listRevisions, nodeHistory, subtreeHistory } from "../../server/intent/history/list-history.ts";
 import { MaintenanceRuns } from "../../server/operations/history/maintenance.ts";
 import { pageOf } from "../../server/base/page.ts";
 import type { RequestContext } from "../../server/inventory/request-context.ts";
@@ -39,7 +39,8 @@ export function addHistoryRoutes(app: FastifyInstance, context: RequestContext, 
     return callerOf(request).agent === undefined ? lines : redactedBlame(context, params.device, lines);
   });
   route(app, "GET /v1/devices/:device/history", async ({ params, query, request }) => {
-    const lines = await nodeHistory(context, params.device, query.path);
+    const read = query.subtree === "true" ? subtreeHistory : nodeHistory;
+    const lines = await read(context, params.device, query.path);
     return callerOf(request).agent === undefined ? lines : redactedHistory(context, params.device, lines);
   });
   route(app, "GET /v1/devices/:device/tree", async ({ params, query }) =>

@@ -18,7 +18,7 @@ const running = z.boolean().optional().describe("Use running configuration as la
 export function addQueryTools(server: McpServer, api: ApiClient): void {
   addTool(server, "search", {
     description:
-      "Find part of a line, an IP address or a prefix in desired configuration and service parameters. Start here to learn paths. Secrets are not searched.",
+      "Find part of a line, an IP address or a prefix in desired configuration and service parameters. `vlan 20` also finds the ranges and ports with that VLAN. Start here to learn paths. Secrets are not searched.",
     input: z.strictObject({ text: text.max(200), devices: selector.optional(), running, limit }),
     run: async (input) => {
       const { notes, reads, ...found } = await api.call("GET /v1/search", { query: asQuery(input) });

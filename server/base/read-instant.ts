@@ -1,7 +1,7 @@
 import type { Reason } from "../../plan/review/reason.ts";
 import { RequestError } from "./request-error.ts";
 import { type TimeContext, readTypedTime } from "../../analysis/calendars/typed-time.ts";
-import { parseDuration } from "../../model/duration.ts";
+import { parseSpan } from "../../model/duration.ts";
 
 const INSTANT =
   /^(\d{4})-(\d{2})-(\d{2})[Tt ](\d{2}):(\d{2})(?::(\d{2})(?:\.(\d{1,9}))?)?\s?([Zz]|[+-]\d{2}(?::?\d{2})?)$/;
@@ -32,7 +32,7 @@ export function readTime(text: string, context: TimeContext): number {
 
 /** For the limits of a search in the past. There, `7d` also means seven days ago. */
 export function readPastTime(text: string, zone: string, now: number): number {
-  const typed = parseDuration(text) === undefined ? text : `-${text}`;
+  const typed = parseSpan(text) === undefined ? text : `-${text}`;
   return readTime(typed, { zone, now, near: { before: now } });
 }
 

@@ -8,6 +8,7 @@ import {
   isSelector,
   parseSelector,
   selectDevices,
+  namesIn,
 } from "../../model/device-selector.ts";
 import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
@@ -63,20 +64,21 @@ export const devicesSchema = z.union(
 );
 
 export function deviceList(devices: z.output<typeof devicesSchema>): readonly string[] {
-  if (typeof devices === "string") return [devices];
-  if (Array.isArray(devices)) return devices;
-  return [typeof devices.selector === "string" ? devices.selector : formatLabels(devices.selector)];
+  if (typeof devices === "string") return namesIn(devices);
+  if (Array.isArray(devices)) return devices.flatMap(namesIn);
+  return namesIn(typeof devices.selector === "string" ? devices.selector : formatLabels(devices.selector));
 }
 
+/** A list in one string becomes its names, so that a service follows a renamed device. */
 export function readTargets(
   document: PositionedValue,
   targets: z.output<typeof targetsSchema>,
   field = "targets",
 ): readonly Target[] {
-  if (Array.isArray(targets))
-    return targets.map((name, index) => ({ name, position: positionAt(document, [field, index]) }));
-  const name = typeof targets.selector === "string" ? targets.selector : formatLabels(targets.selector);
-  return [{ name, position: positionAt(document, [field, "selector"]) }];
+  const placed = (names: readonly string[], key: string | number): readonly Target[] =>
+    names.map((name) => ({ name, position: positionAt(document, [field, key]) }));
+  if (Array.isArray(targets)) return targets.flatMap((text, index) => placed(namesIn(text), index));
+  return placed(deviceList(targets), "selector");
 }
 
 /** The document with each selector replaced by the devices that it matches, each device once. */

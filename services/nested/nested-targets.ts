@@ -1,6 +1,6 @@
 /** The `targets` of a nested definition: a subset of the instance's. */
 import type { PositionedValue } from "../../codec/yaml/positioned-value.ts";
-import { isSelector, parseSelector, selects } from "../../model/device-selector.ts";
+import { isSelector, parseSelector, selects, namesIn } from "../../model/device-selector.ts";
 import { type Result, allOk, failure, ok, sourceError } from "../../model/diagnostic.ts";
 import type { CompileTarget } from "../compile/yield.ts";
 import { someOf } from "../documents/find-definition.ts";
@@ -54,7 +54,11 @@ function unknownTarget({ name, position }: Target, all: ReadonlySet<string>): Re
 }
 
 function itemsOf(data: PositionedValue): readonly PositionedValue[] {
-  return data.kind === "sequence" ? data.items : [data];
+  return (data.kind === "sequence" ? data.items : [data]).flatMap((item): readonly PositionedValue[] =>
+    item.kind === "scalar" && typeof item.value === "string"
+      ? namesIn(item.value).map((value) => ({ ...item, value }))
+      : [item],
+  );
 }
 
 function targetOf(item: PositionedValue): Result<Target> {

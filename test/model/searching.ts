@@ -20,7 +20,10 @@ export async function search(trial: Trial, phrases: readonly string[]): Promise<
     const texts = await exportedTexts(trial, running);
     for (const text of phrases) {
       const { rows } = await trial.product.api.get<SearchResult>("/search", { text, running });
-      const found = DEVICES.map((name) => [name, rows.filter(({ device }) => device === name).length]);
+      const found = DEVICES.map((name) => [
+        name,
+        rows.filter(({ device, match }) => device === name && match !== "covers").length,
+      ]);
       const expected = DEVICES.map((name) => [name, grepCount(text, texts[name] ?? "")]);
       const command = `search ${text}${running ? " --running" : ""}`;
       trial.note(`${command}: ${rows.length} lines`);

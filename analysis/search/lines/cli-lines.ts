@@ -45,7 +45,7 @@ export function cliLines(dialect: Dialect, isHidden: HiddenTest, roots: Children
       if (below.length > 0) yield* visitBlock(below, indent + dialect.indent);
     }
     const ranges = withRanges(lines);
-    if (ranges !== lines) for (const { text, path } of ranges) visit({ text, path, valuePaths: [] });
+    if (ranges !== lines) for (const { text, path } of ranges) visit({ text, path, valuePaths: [], isRange: true });
   }
 
   return visitBlock(linesIn(dialect.root, roots, "", ""), "");

@@ -7,6 +7,7 @@ import { hiddenTest } from "../../query/query-model.ts";
 import type { QueryModel } from "../../query/subject.ts";
 import type { FoundNode } from "../node-search.ts";
 import type { Hit, TextMatcher } from "../text-matcher.ts";
+import { searchedVlan, vlanInLine } from "../vlan-search.ts";
 import { cliLines } from "./cli-lines.ts";
 import { type LineFilter, lineFilters } from "./line-filter.ts";
 import { nodeLines } from "./node-lines.ts";
@@ -33,21 +34,27 @@ export function lineSearch(model: QueryModel, matcher: TextMatcher): LineSearch 
     };
   const syntax = setSyntaxOf(schema);
   const form = syntax === undefined ? treeForm(schema) : setForm(syntax);
+  const filterOf = lineFilters({ schema, form, isHidden }, matcher);
+  const isVlan = searchedVlan(matcher.text) !== undefined;
   return {
-    filterOf: lineFilters({ schema, form, isHidden }, matcher),
+    filterOf: (schemaPath) => (isVlan && /[/:-]vlan/u.test(schemaPath) ? { kind: "all" } : filterOf(schemaPath)),
     find: finder(matcher, ({ roots }, visit) => nodeLines(form, isHidden, roots, visit)),
   };
 }
 
-function finder({ test }: TextMatcher, walk: (tree: DataTree, visit: LineVisitor) => Steps<void>): LineSearch["find"] {
+function finder(
+  { test, text: wanted }: TextMatcher,
+  walk: (tree: DataTree, visit: LineVisitor) => Steps<void>,
+): LineSearch["find"] {
   // Only some texts quote a value, and `description uplink` must find it in all of them.
   const testLine = (text: string): Hit | undefined =>
     test(text) ?? (text.includes('"') ? test(text.replaceAll('"', "")) : undefined);
+  const vlan = searchedVlan(wanted);
   return function* (tree, found, mark) {
     const known = new Set(found.map(({ path }) => path));
     const lines: FoundNode[] = [];
-    yield* walk(tree, ({ text, path, valuePaths }) => {
-      const hit = testLine(mark + text);
+    yield* walk(tree, ({ text, path, valuePaths, isRange }) => {
+      const hit = testLine(mark + text) ?? (vlan === undefined || isRange ? undefined : vlanInLine(text, vlan));
       if (hit === undefined) return false;
       if (![path, ...valuePaths].some((each) => known.has(each))) lines.push({ ...hit, text, path });
       known.add(path);

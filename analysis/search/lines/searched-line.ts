@@ -4,6 +4,8 @@ export interface SearchedLine {
   readonly path: string;
   /** Of the other nodes whose values are in it. */
   readonly valuePaths: readonly string[];
+  /** It joins lines that are also visited one by one. */
+  readonly isRange?: true;
 }
 
 /** Returns whether the line matches. */

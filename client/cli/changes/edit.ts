@@ -22,7 +22,7 @@ export function addEdit(program: Command, cli: CliRun): void {
   addCommand<SetFlags>(program, cli, {
     usage: "set <device> <path> [value]",
     join: (args, { secretRef }) => joinPath(args, 1, secretRef === undefined ? 1 : 0),
-    summary: "Plan setting a leaf, entry or subtree. DEVICE is a name or a selector.",
+    summary: "Plan setting a leaf, entry or subtree. DEVICE is a name, a list such as r1,r2, or a selector.",
     examples: [
       "tenure set r1 'interfaces interface eth1 config description' 'desk 12'",
       "tenure set role=leaf '/system/syslog/server[host=192.0.2.9]' '{port: 1514, severity: info}'",
@@ -53,7 +53,7 @@ export function addEdit(program: Command, cli: CliRun): void {
   addCommand<ChangeFlags>(program, cli, {
     usage: "delete <device> <path>",
     join: (args) => joinPath(args),
-    summary: "Plan deleting a node and everything below it. DEVICE is a name or a selector.",
+    summary: "Plan deleting a node and everything below it. DEVICE is a name, a list such as r1,r2, or a selector.",
     examples: ["tenure delete r1 '/vlans/vlan[id=20]'", "tenure delete site=ams '/system/dns-server[.=198.51.100.53]'"],
     options: changeFlags(),
     run: (call) => submit(call, { kind: "delete", path: argument(call.args, 1) }),
@@ -61,10 +61,11 @@ export function addEdit(program: Command, cli: CliRun): void {
 
   addCommand<ChangeFlags & { readonly replace?: readonly string[] }>(program, cli, {
     usage: "load <device> <file>",
-    summary: "Plan merging an XML, JSON, YAML or CLI text file into the configuration. DEVICE is a name or a selector.",
+    summary:
+      "Plan merging an XML, JSON, YAML or CLI text file into the configuration. DEVICE is a name, a list such as r1,r2, or a selector.",
     examples: [
       "tenure load r1 ports.xml",
-      "tenure load mx1 ticket.set",
+      "tenure load mx1,mx2 ticket.set",
       "tenure load role=leaf vlans.yaml --replace /vlans",
     ],
     options: [

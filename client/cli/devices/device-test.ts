@@ -2,7 +2,7 @@
 import { writeFile } from "node:fs/promises";
 import { type Command, InvalidArgumentError } from "commander";
 import type { PlanDetail } from "../../../contract/api/plans/views.ts";
-import { isSelector } from "../../../model/device-selector.ts";
+import { isSelector, namesIn } from "../../../model/device-selector.ts";
 import { TIMER_SECONDS } from "../../../plan/device-test/terms.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
@@ -72,7 +72,7 @@ async function testDevices({ session, args, options }: CommandCall<TestFlags>): 
   const name = argument(args, 0);
   if (args.length === 1 && !isSelector(name)) return testDevice(session, name, options);
   if ((options.plan ?? options.record) !== undefined) throw usageError("--plan and --record need one device");
-  const { tested, groups } = await selectTests(session, args);
+  const { tested, groups } = await selectTests(session, args.flatMap(namesIn));
   for (const group of groups) session.remark(groupText(group));
   if (tested.length === 0) session.remark(groups.length === 0 ? "These devices are read-only." : "No test is needed.");
   const plans: PlanDetail[] = [];

@@ -14,6 +14,7 @@ import type { Evidence } from "../../../services/desired-state.ts";
 import type { BlameLine } from "../../../contract/api/history/views.ts";
 import type { LinkRelation } from "../../../services/desired-state.ts";
 import { chainText } from "../../../services/nested/chain-text.ts";
+import { pathWords } from "../../../plan/review/path-words.ts";
 import { reviewText } from "../../../plan/review/review-text.ts";
 import { peopleText } from "../../../contract/attribution.ts";
 import { briefBlocks } from "../../../plan/review/brief/brief-review.ts";
@@ -86,11 +87,12 @@ export function addRead(program: Command, cli: CliRun): void {
     usage: "history [device] [path]",
     join: (args) => joinPath(args),
     summary:
-      "List the versions of a device's running configuration, or of a desired data node, newest first. Without arguments, list recent revisions.",
+      "List the versions of a device's running configuration, or the changes of desired state at and below a path, newest first. Without arguments, list recent revisions.",
     examples: [
       "tenure history r1 --patch",
       "tenure history r1 --from desired",
       "tenure history r1 --against r2",
+      "tenure history sw1 interface Ethernet3",
       "tenure history r1 \"/ietf-interfaces:interfaces/interface[name='eth0']/mtu\"",
       "tenure history",
     ],
@@ -116,11 +118,11 @@ export function addRead(program: Command, cli: CliRun): void {
         session.result(revisions, () => table(["revision", "time", "actor", "cause", "devices"], rows, "no revisions"));
         return ExitCode.ok;
       }
-      const lines = await session.api.call("GET /v1/devices/:device/history", { params: { device }, query: { path } });
-      const rows = lines.map(historyRow);
-      session.result(lines, () =>
-        table(["revision", "time", "actor", "value", "set by", "why"], rows, "no history at this path"),
-      );
+      const lines = await session.api.call("GET /v1/devices/:device/history", {
+        params: { device },
+        query: { path, subtree: "true" },
+      });
+      session.result(lines, () => historyTable(lines, path));
       return ExitCode.ok;
     },
   });
@@ -184,13 +186,24 @@ function revision(args: readonly string[], index: number): number {
   return Number(text);
 }
 
-function historyRow(line: HistoryLine): readonly string[] {
-  if (line.kind === "pruned") return [`up to ${line.until}`, "", "", "pruned", "", ""];
+/** The history of a single node needs no column for its path. */
+function historyTable(lines: readonly HistoryLine[], typed: string): string {
+  const isSubtree = lines.some((line) => line.kind !== "pruned" && line.path !== undefined);
+  const headers = ["revision", "time", "actor", "path", "value", "set by", "why"];
+  const shown = (cells: readonly string[]): readonly string[] =>
+    cells.filter((_, at) => isSubtree || headers[at] !== "path");
+  const rows = lines.map((line) => shown(historyRow(line, typed)));
+  return table(shown(headers), rows, "no history at this path");
+}
+
+function historyRow(line: HistoryLine, typed: string): readonly string[] {
+  if (line.kind === "pruned") return [`up to ${line.until}`, "", "", "", "pruned", "", ""];
   const { from, time, actor, item, setBy, cause, evidence } = line;
   return [
     String(from),
     time === undefined ? "" : instantText(time),
     peopleText(actor, line),
+    line.path === undefined ? typed : pathWords(line.path),
     item === undefined ? "deleted" : itemText(item),
     setByText(setBy),
     [

@@ -1,6 +1,6 @@
 import type { Command, Option } from "commander";
 import { NOT_SCOPABLE, SCOPABLE_ROLES, type ScopedRole, rolesText, scopeProblem } from "../../../model/scoped-roles.ts";
-import { selects } from "../../../model/device-selector.ts";
+import { selects, namesIn } from "../../../model/device-selector.ts";
 import type { Session } from "../session.ts";
 import { ROLES, type Role } from "../../../contract/api/protocol.ts";
 import { usageError } from "../../cli-error.ts";
@@ -118,6 +118,6 @@ function scopedRole(name: Role, selector: string): ScopedRole {
 async function warnOfEmptyScopes(session: Session, scopedRoles: readonly ScopedRole[] = []): Promise<void> {
   if (scopedRoles.length === 0) return;
   const devices = await session.api.call("GET /v1/devices");
-  for (const selector of new Set(scopedRoles.map((each) => each.selector)))
+  for (const selector of new Set(scopedRoles.flatMap((each) => namesIn(each.selector))))
     if (!devices.some((device) => selects(selector, device))) session.remark(`Warning: ${selector} matches no device.`);
 }

@@ -6,7 +6,7 @@ import type { PlanLabel } from "../../../contract/workflows.ts";
 import type { NewPlanFlags } from "./new-plan.ts";
 import { choice, option, optionGroup, repeated, duration } from "../command.ts";
 import { type RolloutRequest, amountForm, isAmount } from "../../../plan/rollout/rollout.ts";
-import { isSelector } from "../../../model/device-selector.ts";
+import { namesIn } from "../../../model/device-selector.ts";
 
 export interface PermissionFlags extends PlanLabel, WindowFlags, NewPlanFlags, CheckFlags, RolloutRequest {
   readonly allowUnrelated?: true;
@@ -110,7 +110,5 @@ function addCanary(text: string, previous: Canary = []): Canary {
   const isCount = /^-?\d+$|%$/u.test(text);
   if (typeof previous !== "object" || (isCount && previous.length > 0))
     throw new InvalidArgumentError("Give either one number, or names and selectors.");
-  return isCount
-    ? amount(1)(text)
-    : [...previous, ...(isSelector(text) ? [text] : text.split(",").map((name) => name.trim()))];
+  return isCount ? amount(1)(text) : [...previous, ...namesIn(text)];
 }

@@ -2,6 +2,7 @@ import type { Command } from "commander";
 import { hasUnread, matchRemark, searchSummary } from "../../../plan/text/search-text.ts";
 import type { SearchResult } from "../../../contract/api/queries/views.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
+import { parseVlans } from "../../../resources/kinds/notation.ts";
 import { type CliRun, addCommand, argument, option } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
 import { table } from "../output/table.ts";
@@ -12,8 +13,8 @@ export function addSearch(program: Command, cli: CliRun): void {
   addCommand<RunningFlag & { readonly devices?: string; readonly limit: string }>(program, cli, {
     usage: "search <text>",
     join: (args) => [args.join(" ")],
-    summary: "Find a text, address or prefix in desired configuration and service parameters, except in secrets.",
-    examples: ["tenure search 192.0.2.1", "tenure search 2001:db8::/32", "tenure search 'vlan 20' --devices site=ams"],
+    summary: "Find a text, address, prefix or VLAN in desired configuration and service parameters, except in secrets.",
+    examples: ["tenure search 192.0.2.1", "tenure search 2001:db8::/32", "tenure search vlan 20 --devices site=ams"],
     options: [
       option("--devices <selector>", "only these devices and their services (default: all)"),
       option("--limit <n>", "show this many matches, at most 5000").default("100"),
@@ -25,11 +26,22 @@ export function addSearch(program: Command, cli: CliRun): void {
       });
       session.result(result, () => resultText(result));
       for (const line of warningLines(result.notes)) session.remark(line);
+      const vlan = result.vlan === undefined ? mentionedVlan(argument(args, 0)) : undefined;
+      if (vlan !== undefined)
+        session.remark(
+          `This text search does not look inside ranges. For all ports of a VLAN: tenure search vlan ${vlan}`,
+        );
       if (result.rows.length < result.total || result.parameters.length < result.totalParameters)
         session.remark("Only the closest matches are shown. Raise --limit, or select --devices.");
       return result.answered === 0 || hasUnread(result) ? ExitCode.failed : ExitCode.ok;
     },
   });
+}
+
+/** The number in `20`, `Vlan20` or `allowed vlan 20`. */
+function mentionedVlan(text: string): number | undefined {
+  const [, id = ""] = /(?:^(?=\d+$)|vlan\D*)(\d+)/iu.exec(text.trim()) ?? [];
+  return parseVlans(id)?.[0];
 }
 
 function resultText(result: SearchResult): string {

@@ -30,7 +30,10 @@ export const historyRoutes = {
   "GET /v1/devices/:device/history": {
     role: "viewer",
     summary: "List the versions of a data node",
-    query: z.object({ path: z.string().min(1) }),
+    query: z.object({
+      path: z.string().min(1),
+      subtree: z.enum(["true", "false"]).optional().describe("Also list the versions of the nodes below it."),
+    }),
     reply: z.array(historyLine),
   },
   "GET /v1/devices/:device/tree": {

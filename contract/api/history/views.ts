@@ -61,6 +61,7 @@ export const historyLine = z
   .discriminatedUnion("kind", [
     z.object({
       kind: z.enum(["present", "deleted"]),
+      path: z.string().optional().describe("Only for a node below the given path."),
       from: z.int(),
       until: z.int().optional(),
       item: item.optional(),

@@ -21,7 +21,12 @@ export type FleetQuery = Output<typeof fleetQuery>;
 
 export const searchQuery = z.object({
   running: runningFlag,
-  text: z.string().trim().min(1).max(200).describe("Part of a line, an IP address or an IP prefix."),
+  text: z
+    .string()
+    .trim()
+    .min(1)
+    .max(200)
+    .describe("Part of a line, an IP address, an IP prefix, or a VLAN as in `vlan 20`."),
   devices: z.string().min(1).optional().describe("A device name or a selector. Default: all devices."),
   limit: z.coerce.number<number>().int().min(1).max(5000).default(100).describe("For `rows`, and for `parameters`."),
 });

@@ -75,13 +75,16 @@ const found = {
   text: z.string().describe("The value, the keys of a list entry, or the line. Cut after 1,000 characters."),
   match: z
     .enum(["exact", "text", "inside", "covers"])
-    .describe("`text`: a part of it. `inside` the given prefix. `covers`: a prefix that contains what was given."),
+    .describe(
+      "`text`: a part of it. `inside` the given prefix. `covers`: a prefix, VLAN list or port that contains what was given.",
+    ),
 };
 
 export const searchResult = queryPage
   .pick({ revision: true, devices: true, answered: true, reads: true })
   .extend({
     kind: z.enum(["text", "address", "prefix"]).describe("How the text was read."),
+    vlan: z.int().optional().describe("For a text such as `vlan 20`. Lists, ranges and ports with it match too."),
     total: z.int().describe("The number of matching nodes, including those beyond the limit."),
     rows: z.array(queryRow.pick({ device: true, path: true, owners: true }).extend(found)).describe("Closest first."),
     totalParameters: z.int(),

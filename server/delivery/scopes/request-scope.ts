@@ -2,7 +2,7 @@
 import type { DriftWatch } from "../../../contract/api/devices/watches.ts";
 import type { RouteScope } from "../../../contract/api/route.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import { isSelector } from "../../../model/device-selector.ts";
+import { isSelector, namesIn } from "../../../model/device-selector.ts";
 import { coversSelector } from "../../../model/scoped-roles.ts";
 import { findDevices } from "../../inventory/devices/find-device.ts";
 import { findPlan } from "../plans/find-plan.ts";
@@ -86,8 +86,9 @@ async function namedReach(store: GraphStore, names: readonly string[]): Promise<
 /** A watch evaluates its selectors at each check, so the devices that they match today prove nothing. */
 async function watchReach(store: GraphStore, { scope }: ScopedActor, devices: readonly string[]): Promise<Reach> {
   if (devices.length === 0) return fleetReach("a watch of all devices");
-  const wider = devices.filter((each) => isSelector(each) && !coversSelector(scope, each));
-  const names = devices.filter((each) => !isSelector(each));
+  const given = devices.flatMap(namesIn);
+  const wider = given.filter((each) => isSelector(each) && !coversSelector(scope, each));
+  const names = given.filter((each) => !isSelector(each));
   return joinReach([
     names.length === 0 ? deviceReach([]) : await namedReach(store, names),
     fleetReach(...wider.map((each) => `a watch of ${each}, which can come to match other devices`)),

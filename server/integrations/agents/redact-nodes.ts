@@ -23,9 +23,11 @@ export async function redactedHistory(
   lines: readonly HistoryLine[],
 ): Promise<readonly HistoryLine[]> {
   const redact = await redactor(context, device);
-  return lines.map((line) =>
-    line.kind === "pruned" ? line : { ...line, item: line.item && redact(line.item), evidence: undefined },
-  );
+  return lines.map((line) => {
+    if (line.kind === "pruned") return line;
+    const place = line.path === undefined ? undefined : redact({ path: line.path });
+    return { ...line, ...place, item: line.item && redact(line.item), evidence: undefined };
+  });
 }
 
 type Redactor = <Node extends { readonly path: string }>(node: Node) => Node;

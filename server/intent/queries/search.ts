@@ -12,6 +12,7 @@ import {
   searchesOf,
 } from "../../../analysis/search/search-device.ts";
 import { type TextMatcher, textMatcher } from "../../../analysis/search/text-matcher.ts";
+import { type VlanPorts, searchedVlan, vlanPorts, withPorts } from "../../../analysis/search/vlan-search.ts";
 import type { SearchQuery } from "../../../contract/api/queries/requests.ts";
 import type { DeviceNote, SearchResult } from "../../../contract/api/queries/views.ts";
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
@@ -32,7 +33,7 @@ import { type Fleet, fleetAt } from "./fleet-at.ts";
 import { ownersOf } from "./query-rows.ts";
 import { driftNotes } from "./run-query.ts";
 import { damage, deviceReads, runningFleet } from "./running-fleet.ts";
-import { notImported } from "./scan-fleet.ts";
+import { notImported, scanFleet } from "./scan-fleet.ts";
 import { columnFilters } from "./search-filters.ts";
 
 const MAX_TEXT = 1000;
@@ -74,6 +75,7 @@ export async function search(
   return {
     revision: fleet.revision,
     kind: run.matcher.kind,
+    vlan: searchedVlan(text),
     devices: fleet.devices.length,
     reads: deviceReads(fleet),
     ...(await searchDevices(context.store, run)),
@@ -83,8 +85,10 @@ export async function search(
 
 async function searchDevices(
   store: GraphStore,
-  { fleet, matcher, limit, checkTime }: Run,
+  run: Run,
 ): Promise<Pick<SearchResult, "answered" | "total" | "rows" | "notes">> {
+  const { fleet, matcher, limit, checkTime } = run;
+  const ports = await portsByDevice(store, run);
   const { revision } = fleet;
   const closest = new Closest<FoundNode & { readonly device: DeviceRecord }>(limit);
   const drift = await driftNotes(store, fleet);
@@ -98,7 +102,8 @@ async function searchDevices(
       continue;
     }
     answered += 1;
-    const { found, gaps } = await workingOn({ devices: [device.name] }, () => inTurns(steps, checkTime));
+    const matches = await workingOn({ devices: [device.name] }, () => inTurns(steps, checkTime));
+    const { found, gaps } = withPorts(matches, ports.get(device.id));
     closest.add(found, (kept) => sortNaturally(kept, ({ path }) => path).map((each) => ({ ...each, device })));
     for (const gap of [...gaps, ...unread]) notes.push({ device: device.name, ...gap });
     const message = drift.get(device.id);
@@ -113,6 +118,19 @@ async function searchDevices(
     owners: [...(owners.get(each) ?? [])].sort(compareNatural),
   }));
   return { answered, total: closest.total, rows, notes };
+}
+
+/** Empty unless the text names a VLAN. */
+async function portsByDevice(
+  store: GraphStore,
+  { fleet, matcher, checkTime }: Run,
+): Promise<ReadonlyMap<string, VlanPorts>> {
+  const vlan = searchedVlan(matcher.text);
+  const ports = new Map<string, VlanPorts>();
+  if (vlan === undefined) return ports;
+  for await (const answer of scanFleet(store, fleet, { kind: "Interface" }, { afterPause: checkTime }))
+    ports.set(answer.device.record.id, vlanPorts(answer, vlan));
+  return ports;
 }
 
 function scopeGaps(report: ScopeReport | undefined): readonly Gap[] {

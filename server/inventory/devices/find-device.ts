@@ -1,7 +1,7 @@
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { RequestError, notFound, badRequest } from "../../base/request-error.ts";
-import { checkSelectorCost, isSelector, selectDevices } from "../../../model/device-selector.ts";
+import { checkSelectorCost, isSelector, selectDevices, namesIn } from "../../../model/device-selector.ts";
 
 /** By id or present name; removed devices are not found. Error 404 `unknown-device`. */
 export async function findDevice(store: GraphStore, idOrName: string): Promise<DeviceRecord> {
@@ -44,7 +44,8 @@ async function hadConfiguration(store: GraphStore, device: DeviceRecord, revisio
 }
 
 function unknownDevice(idOrName: string): RequestError {
-  return notFound("unknown-device", `there is no device ${idOrName}`, "tenure device list");
+  const remedy = isSelector(idOrName) ? "name one device; this takes no list or selector" : "tenure device list";
+  return notFound("unknown-device", `there is no device ${idOrName}`, remedy);
 }
 
 /** The devices that ids, names and selectors identify, once each, or all managed and paused ones when none is named. */
@@ -65,7 +66,7 @@ export async function findDevices(
   if (cost.kind === "error") throw badRequest(cost.diagnostics[0]?.message ?? "", cost.diagnostics);
   const known = new Map(all.flatMap((device) => [[device.name, device] as const, [device.id, device] as const]));
   const found = new Set<DeviceRecord>();
-  for (const name of names) {
+  for (const name of names.flatMap(namesIn)) {
     const devices = isSelector(name) ? selected(name, all) : known.get(name);
     if (devices === undefined) throw unknownDevice(name);
     for (const device of [devices].flat()) found.add(device);

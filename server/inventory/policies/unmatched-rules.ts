@@ -1,6 +1,6 @@
 /** A misspelt name or label makes an approval rule apply to nothing. The device may also be added later, so this only warns. */
 import type { Alert } from "../../../contract/api/system/views.ts";
-import { type SelectableDevice, selects } from "../../../model/device-selector.ts";
+import { type SelectableDevice, selects, namesIn } from "../../../model/device-selector.ts";
 import type { ApprovalPolicy } from "../../../plan/approval/approval-policy.ts";
 
 export function unmatchedRuleAlerts(
@@ -10,7 +10,7 @@ export function unmatchedRuleAlerts(
   const details = rules.flatMap(({ devices = [], direction }, index) => {
     // Hosts are not in the inventory.
     if (direction?.includes("export") === true) return [];
-    const unmatched = devices.filter((each) => !inventory.some((device) => selects(each, device)));
+    const unmatched = devices.flatMap(namesIn).filter((each) => !inventory.some((device) => selects(each, device)));
     return unmatched.map((each) => `rule ${String(index + 1)}: ${each}`);
   });
   if (details.length === 0 || inventory.length === 0) return [];

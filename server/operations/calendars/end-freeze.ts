@@ -1,4 +1,5 @@
 /** `tenure freeze --end`. Its plan writes to no device, so no calendar holds it. */
+import { namesIn } from "../../../model/device-selector.ts";
 import type { StartedSubmission } from "../../../contract/api/common.ts";
 import type { EndFreezeRequest } from "../../../contract/api/freezes/requests.ts";
 import type { GraphStore } from "../../../graph/store.ts";
@@ -23,7 +24,7 @@ export async function endFreeze(
   const { store } = context;
   const now = Date.now();
   const frozen = (await storedCalendars(store)).filter((each) => nextFreezes(each, now).length > 0);
-  const calendar = chosenCalendar(frozen, request.names);
+  const calendar = chosenCalendar(frozen, request.names.flatMap(namesIn));
   const ending = nextFreezes(calendar, now);
   const reasons = namesText(ending.map(({ reason }) => JSON.stringify(reason)));
   refuseFiled(store, calendar, reasons);

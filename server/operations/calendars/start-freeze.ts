@@ -1,4 +1,5 @@
 /** `tenure freeze`: each freeze gets a calendar of its own, so that it changes nobody's file and no other freeze. */
+import { namesIn } from "../../../model/device-selector.ts";
 import type { StartedSubmission } from "../../../contract/api/common.ts";
 import type { StartFreezeRequest } from "../../../contract/api/freezes/requests.ts";
 import { LATEST_TIME, isOldStart } from "../../../plan/approval/approval-window.ts";
@@ -23,7 +24,7 @@ export async function startFreeze(
 ): Promise<StartedSubmission> {
   const { store, timeZone: zone } = context;
   const { reason, comment } = request;
-  const devices = [...new Set(request.devices)];
+  const devices = [...new Set(request.devices.flatMap(namesIn))];
   await findDevices(store, devices);
   const { from, until } = readSpan(request, zone);
   const ids = newSubmission();

@@ -135,10 +135,15 @@ async function remedyOf(context: RequestContext, rule: StoredRule, violator: Vio
   const failsInDesired = violator.inDesired?.result === "fail";
   const shell = model?.profile?.shell;
   if (shell !== undefined && (shell.write ?? "none") === "none") return left("its profile only reads");
-  if (rule.fix !== undefined && failsInDesired) return serviceRemedy(context, rule, violator);
-  if ("lines" in rule.subject) return lineRemedy(context, rule.subject, violator);
+  // Lines that only the device has lost are written again, which needs no service.
+  const needsService = rule.fix !== undefined && failsInDesired;
+  if ("lines" in rule.subject && !needsService) return lineRemedy(context, rule.subject, violator);
+  if (rule.fix !== undefined) return serviceRemedy(context, rule, violator);
   if (failsInDesired) return left("a condition does not say what to write; name a definition in the rule's field fix");
-  return left(`desired state does not have this violation; see the drift with: tenure drift ${record.name}`);
+  const enforce = `tenure plan create --device ${record.name} --direction enforce`;
+  return left(
+    `the rule has no fix, and desired state does not have this violation; to undo the drift, run: ${enforce}`,
+  );
 }
 
 async function lineRemedy(

@@ -14,6 +14,7 @@ show (version|privilege|clock|users|running-config|startup-config)
 show running-config interface I
 show vlan [brief|id N]
 show snmp user
+show lldp neighbors
 show [ip|ipv6] access-lists [W]
 show ip route [vrf W] [A|summary]
 show ipv6 route [vrf W] [P|summary]

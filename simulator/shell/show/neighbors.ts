@@ -1,9 +1,9 @@
 /**
- * Routing neighbors. No protocol runs, so each BGP peer is idle and has no prefixes, and OSPF and IS-IS have no neighbor.
+ * Neighbors. No protocol runs, so each BGP peer is idle and has no prefixes, and OSPF, IS-IS and LLDP have no neighbor.
  * The layouts are shortened from public recordings.
  */
 import type { Groups } from "../behaviours/behaviour.ts";
-import { type Block, captures, lastWord, linesOf, valueOf } from "../config-lines.ts";
+import { type Block, captures, lastWord, lineOf, linesOf, valueOf } from "../config-lines.ts";
 import type { Call, ExecCommand } from "../exec-command.ts";
 
 interface Peer {
@@ -20,7 +20,32 @@ export const NEIGHBOR_COMMANDS: readonly ExecCommand[] = [
   [/^show bgp .*routes$/u, withPeers(() => "\nTotal number of prefixes 0 ")],
   [/^show ip(?:v6)? bgp .*routes vrf (\S+)$/u, withPeers(eosEmptyTable)],
   [/^show (?:ip ospf neighbor|isis neighbors)(?: vrf all)?$/u, () => ""],
+  [/^show lldp neighbors$/u, lldpNeighbors],
 ];
+
+const IOS_LLDP = `Capability codes:
+    (R) Router, (B) Bridge, (T) Telephone, (C) DOCSIS Cable Device
+    (W) WLAN Access Point, (P) Repeater, (S) Station, (O) Other
+
+Device ID           Local Intf     Hold-time  Capability      Port ID
+
+Total entries displayed: 0`;
+
+const EOS_LLDP = `Last table change time   : never
+Number of table inserts  : 0
+Number of table deletes  : 0
+Number of table drops    : 0
+Number of table age-outs : 0
+
+Port       Neighbor Device ID       Neighbor Port ID    TTL
+---------- ------------------------ ---------------------- ---`;
+
+/** LLDP is off by default on IOS, and on by default on EOS. */
+function lldpNeighbors({ device: { running, platform } }: Call): string {
+  const off = "% LLDP is not enabled";
+  if (platform === "eos") return lineOf(running, "no lldp run") === undefined ? EOS_LLDP : off;
+  return lineOf(running, "lldp run") === undefined ? off : IOS_LLDP;
+}
 
 function withPeers(show: (peers: readonly Peer[], groups: Groups) => string): ExecCommand[1] {
   return ({ device: { running, platform } }: Call, groups) => {

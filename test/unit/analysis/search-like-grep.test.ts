@@ -210,6 +210,8 @@ test.for([
   ["junos", "interfaces ge-0/0/1", ["set interfaces ge-0/0/1"]],
   ["junos", "MTU 9000", ["set interfaces ge-0/0/1 mtu 9000"]],
   ["ios", "vlan 21", ["vlan 21"]],
+  ["junos", "vlan 20", ["set vlans staff vlan-id 20"]],
+  ["eos", "vlan 6", ["vlan 6", "switchport trunk allowed vlan 5-7,9"]],
 ] as const)("on %s, %s is found once", ([name, text, expected]) => {
   expect(search(DEVICES[name], text).map((each) => each.text)).toEqual(expected);
 });

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { searchParameters } from "../../../analysis/search/parameter-search.ts";
 import { textMatcher } from "../../../analysis/search/text-matcher.ts";
+import { vlanInLine } from "../../../analysis/search/vlan-search.ts";
 
 test.each([
   ["10.0.0.1", "10.0.0.1/24", "exact"],
@@ -43,6 +44,19 @@ test.each([
   ["a.*(", "abc(", undefined],
 ])("%s in %s: %s", (text, value, match) => {
   expect(textMatcher(text).test(value)?.match).toBe(match);
+});
+
+test.each([
+  ["switchport trunk allowed vlan 10-30,99", "covers"],
+  ["switchport trunk allowed vlan 10,120,200-210", undefined],
+  ['trunk-vlans "10..30"', "covers"],
+  ["trunk-vlans 20", "text"],
+  ["set interfaces ae0 unit 0 family ethernet-switching vlan members [ staff 15-25 ]", "covers"],
+  ["set vlans pool vlan-id-list 15-25", "covers"],
+  ["monitor session 1 source vlan 10 , 19 - 29 rx", "covers"],
+  ["spanning-tree vlan 10 max-age 20", undefined],
+])("VLAN 20 in %s: %s", (line, match) => {
+  expect(vlanInLine(line, 20)?.match).toBe(match);
 });
 
 test("secret parameters, their placeholders and references are not searched", () => {

@@ -90,7 +90,7 @@ rules:
     expect(requirementOf(policy, { direction: "change", devices }).approvals).toBe(approvals);
   });
 
-  it.each(["site in (fra", "=fra", "r1,r2", "r:1"])(
+  it.each(["site in (fra", "=fra", "r1,site=fra", "r:1"])(
     "case 190: the invalid selector %s is refused with its line",
     (selector) => {
       const result = read(`rules:\n  - { devices: ["${selector}"], approvals: 2 }`);

@@ -21,6 +21,8 @@ describe("selectors in targets", () => {
     [["site in (ams, fra),l*"], "l1 l2"],
     [["site notin (ams)"], "l2 s1"],
     [["role!=*"], "s1"],
+    [["s1, l2"], "l2 s1"],
+    [["l*,*2"], "l2"],
     [["l2", "role=leaf"], "l2 l1"],
   ])("%j selects %s", (targets, names) => {
     expect(
@@ -40,6 +42,10 @@ describe("selectors in targets", () => {
     ["rol!=spine", "selector-label"],
     ["role=leaf,sit notin (ams)", "selector-label"],
     ["role=leaf,", "selector-syntax"],
+    ["l1,l9", "selector-empty"],
+    ["l1,", "selector-syntax"],
+    ["l1,s*", "selector-syntax"],
+    ["l1,l2,site=ams", "selector-syntax"],
     ["role=leaf site=ams", "selector-syntax"],
   ])("%s is one error with its location", (selector, code) => {
     expect(resolve(selector)).toMatchObject({ diagnostics: [{ code, places: [{ position }] }] });

@@ -47,9 +47,9 @@ describe.for([
   ["eos", "arista-eos-cli", EOS],
 ])("%s", ([platform, profile, config]) => {
   /** With every BGP session established, which the simulator cannot do by itself. */
-  async function sources() {
+  async function sources(more = "") {
     const { shell } = await loadProfile(profile);
-    const session = new ShellSession(new ShellDevice(platform, config), "lab", undefined);
+    const session = new ShellSession(new ShellDevice(platform, config + more), "lab", undefined);
     session.run("terminal length 0");
     const run = (command) => Promise.resolve(session.run(command).replaceAll("Idle", "Established"));
     return { tables: cliTableSource(shell, run), prefixes: cliPrefixSource(shell.prefixes, run) };
@@ -68,6 +68,12 @@ describe.for([
       "connected vrf red (ipv4) = 1",
       expect.stringMatching(/^static.* \(ipv4\) = 1$/u),
     ]);
+  });
+
+  test.for(["", "lldp run\n", "no lldp run\n"])("refuses no command of a table, with %j", async (more) => {
+    const tables = await collectTables((await sources(more)).tables, String);
+    expect(tables.flatMap(({ problem }) => problem ?? [])).toEqual([]);
+    expect(tables.find(({ name }) => name === "lldp")?.rows).toEqual([]);
   });
 
   test("lists them", async () => {

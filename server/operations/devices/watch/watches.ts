@@ -2,7 +2,7 @@
 import type { WatchRequest } from "../../../../contract/api/devices/requests.ts";
 import type { DriftWatch, DriftWatchStatus, WatchView } from "../../../../contract/api/devices/watches.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
-import { isSelector } from "../../../../model/device-selector.ts";
+import { isSelector, namesIn } from "../../../../model/device-selector.ts";
 import { badRequest, notFound } from "../../../base/request-error.ts";
 import { deviceNames, deviceViews } from "../../../inventory/devices/device-views.ts";
 import { failedReads } from "../../../inventory/devices/reach.ts";
@@ -23,7 +23,9 @@ export async function startWatch(
   // A selector that matches nothing now is most likely a typing error.
   await findDevices(store, request.devices);
   const devices = await Promise.all(
-    request.devices.map(async (each) => (isSelector(each) ? each : (await findDevice(store, each)).id)),
+    request.devices
+      .flatMap(namesIn)
+      .map(async (each) => (isSelector(each) ? each : (await findDevice(store, each)).id)),
   );
   const since = new Date().toISOString();
   const watch = { name, devices, everyMs, jitterMs, debounceMs, notifications, startedBy, since };

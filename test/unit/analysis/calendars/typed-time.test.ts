@@ -24,6 +24,7 @@ describe("a typed time", () => {
     ["2030-07-01T22:00:00", "2030-07-01T20:00"],
     ["2030-07-01", "2030-06-30T22:00"],
     ["+2h", "2030-01-09T16:00"],
+    ["+366d", "2031-01-10T14:00"],
     ["now", "2030-01-09T14:00"],
     ["Sat, 22:00 CET", "2030-01-12T21:00"],
     ["sat 22:00 UTC", "2030-01-12T22:00"],
@@ -44,6 +45,9 @@ describe("a typed time", () => {
     ["wed 16:00", "2030-01-02T15:00"],
     ["yesterday", "2030-01-07T23:00"],
     ["-7d", "2030-01-02T14:00"],
+    ["-400d", "2028-12-05T14:00"],
+    ["-1w1d", "2030-01-01T14:00"],
+    ["-0d", "2030-01-09T14:00"],
   ])("in a report, %j is %s UTC", (text, expected) => expect(read(text, { before: now })).toBe(expected));
 
   test.each(["", "sat", "sa 22:00", "24:00", "10pm", "2030-02-30 10:00", "12/01/2030", "2h", "constructor 10:00"])(
@@ -54,6 +58,14 @@ describe("a typed time", () => {
   test.each(["12.01.2030 22:00", "1/12/2030 22:00", "47495.9"])("%j could mean several days, and is refused", (text) =>
     expect(read(text)).toContain("is not a time"),
   );
+
+  test.each(["-6M", "-1y", "-3mo", "-1.5h", "+", "-7"])("%j is refused with the units", (text) =>
+    expect(read(text)).toContain("is not a time; count from now in w, d, h, m (minutes) or s"),
+  );
+
+  test("a distance that no date can hold is refused", () => {
+    expect(read(`-${"9".repeat(400)}d`)).toContain("is more than 50 years from now");
+  });
 
   test("a weekday or a zone that contradicts the rest is refused", () => {
     expect(read("Sun 12 Jan 2030 22:00")).toContain("is not a time");
