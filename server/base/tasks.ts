@@ -6,6 +6,9 @@ import { errorMessage } from "../../runtime/error-message.ts";
 import { BackgroundTask, type TaskTiming, type TaskWork } from "./background/background-task.ts";
 import { isDefect } from "./defect.ts";
 
+/** For tasks that a change or a person waits for. */
+const BRIEF_REST = { restFactor: 20, longestRestMs: 5000 };
+
 const TASKS = {
   // Two tasks, because closing waits for the graph and starting a recovery must not. Rollback timers forbid a back-off.
   "start-recovery": { job: "recover an open transaction", everyMs: 2000, retryMs: [1000, 1000] },
@@ -18,12 +21,12 @@ const TASKS = {
   "waiting-resources": { job: "plan waiting resources", everyMs: 2000, retryMs: [2000, 60_000] },
   "approved-changes": { job: "signal the workflow of a change", everyMs: 500, retryMs: [2000, 60_000] },
   "lost-workflows": { job: "check that a plan has its workflow", everyMs: 30_000, retryMs: [30_000, 60_000] },
-  calendars: { job: "tell a plan that it may start", everyMs: 1000, restFactor: 20, retryMs: [2000, 60_000] },
-  procedures: { job: "report a halted procedure", everyMs: 1000, restFactor: 20, retryMs: [2000, 60_000] },
+  calendars: { job: "tell a plan that it may start", everyMs: 1000, ...BRIEF_REST, retryMs: [2000, 60_000] },
+  procedures: { job: "report a halted procedure", everyMs: 1000, ...BRIEF_REST, retryMs: [2000, 60_000] },
   "needed-people": {
     job: "report a change that needs a person",
     everyMs: 500,
-    restFactor: 10,
+    ...BRIEF_REST,
     retryMs: [2000, 60_000],
   },
   compliance: { job: "check compliance", everyMs: 2000, restFactor: 4, retryMs: [60_000, 60_000] },

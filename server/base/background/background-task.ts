@@ -5,6 +5,8 @@ export interface TaskTiming {
   readonly everyMs?: number;
   /** The pause is at least this many times as long as the run. */
   readonly restFactor?: number;
+  /** Limits that pause. A run is also long if it only waits, for example for a rebuild of the graph. */
+  readonly longestRestMs?: number;
   /** The pause after a failure, which doubles with each further one. */
   readonly retryMs: readonly [first: number, longest: number];
 }
@@ -74,7 +76,7 @@ export class BackgroundTask {
 
   /** Returns the time of the next run. */
   async #run(): Promise<number> {
-    const { everyMs = Infinity, restFactor = 0 } = this.#timing;
+    const { everyMs = Infinity, restFactor = 0, longestRestMs = Infinity } = this.#timing;
     const { signal } = this.#stop;
     const [start, earlier] = [performance.now(), this.#itemRetries];
     this.#wakes = undefined;
@@ -88,7 +90,8 @@ export class BackgroundTask {
     if (this.#retry !== undefined) return this.#retry.at;
     if (this.#itemRetries.size === 0) this.#observer.succeeded();
     const end = performance.now();
-    return end + Math.max(everyMs, restFactor * (end - start));
+    const restMs = Math.min(restFactor * (end - start), longestRestMs);
+    return end + Math.max(everyMs, restMs);
   }
 
   async #try(work: () => Promise<void>, last: Retry | undefined, item?: string): Promise<Retry | undefined> {
