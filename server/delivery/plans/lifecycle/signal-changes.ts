@@ -24,6 +24,8 @@ import { lateDevices } from "../../../../plan/lifecycle/late-devices.ts";
 
 /** Policies and the clock change without a journal record. */
 const IDLE_MS = 60_000;
+/** Without news, the changes take turns, so that idle load does not grow with their number. */
+const IDLE_CHANGES = 100;
 /** One look at many held plans is slow. The task's own rest would also count a wait for the store. */
 const REST = { factor: 4, longestMs: 10_000 };
 /** One workflow may end while another starts, which leaves their number the same. */
@@ -68,10 +70,11 @@ class ChangeSignals {
     const position = [store.journal.last.n, index.version, await store.currentRevision()].join();
     const time = Date.now();
     const isSame = position === this.#seen.position;
-    if (isSame && this.#seen.isComplete && Math.abs(time - this.#seen.time) < IDLE_MS) return;
+    const isIdle = isSame && this.#seen.isComplete;
+    if (isIdle && Math.abs(time - this.#seen.time) < IDLE_MS) return;
 
     await this.#noteTransitions(index);
-    const changes = [...this.#told.keys()];
+    const changes = isIdle ? this.#nextTurn() : [...this.#told.keys()];
     let done = 0;
     for (const change of changes)
       await attempt(change, async () => {
@@ -112,7 +115,17 @@ class ChangeSignals {
     const agreed = this.#agreed;
     if (agreed?.record !== store.journal.last.n) return false;
     if (Math.abs(Date.now() - agreed.time) > RELIST_MS) return false;
-    return (await temporal.countRunning()) === agreed.running;
+    return (await temporal.countRunning().catch(() => undefined)) === agreed.running;
+  }
+
+  /** Takes changes from the front of the map, and moves them to its end. */
+  #nextTurn(): readonly string[] {
+    const turn = [...this.#told].slice(0, IDLE_CHANGES);
+    for (const [change, news] of turn) {
+      this.#told.delete(change);
+      this.#told.set(change, news);
+    }
+    return turn.map(([change]) => change);
   }
 
   #tellAgain(changes: readonly string[]): void {
