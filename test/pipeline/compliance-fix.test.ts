@@ -150,26 +150,26 @@ test("a lost line fails only the running configuration, and its fix puts back th
 });
 
 test("a rule's definition restores what only the device has lost, each time, and leaves other drift", async () => {
-  const shell = await added("time1", "ntp server 192.0.2.5");
+  const shell = await added("clock1", "ntp server 192.0.2.5");
   const rule = { resource: "NTP", where: 'value.servers.exists(s, s.address == "192.0.2.5")', required: true };
   const resources = [{ kind: "NTP", spec: { servers: [{ address: "192.0.2.5" }] } }];
-  const definition = `---\nkind: definition\n${yaml({ name: "time", version: "1", resources })}`;
+  const definition = `---\nkind: definition\n${yaml({ name: "clock", version: "1", resources })}`;
   const loseServer = () => {
     loseLines(shell.device.running, "ntp server 192.0.2.5");
-    return cli.tenure("drift time1");
+    return cli.tenure("drift clock1");
   };
-  const fix = () => cli.apply("compliance --fix time --running");
-  await putRule("time", rule);
+  const fix = () => cli.apply("compliance --fix clock --running");
+  await putRule("clock", rule);
   gainLine(shell.device.running, "ntp server 192.0.2.77");
   await loseServer();
-  const refused = await cli.tenure("compliance --fix time --running");
-  expect(refused.text).toContain("run: tenure plan create --device time1 --direction enforce");
+  const refused = await cli.tenure("compliance --fix clock --running");
+  expect(refused.text).toContain("run: tenure plan create --device clock1 --direction enforce");
 
-  await putRule("time", { ...rule, fix: { definition: "time" } }, definition);
+  await putRule("clock", { ...rule, fix: { definition: "clock" } }, definition);
   expect(await changesOf(shell, fix)).toEqual(["+ntp server 192.0.2.5"]);
   await loseServer();
   expect(await changesOf(shell, fix)).toEqual(["+ntp server 192.0.2.5"]);
-  await cli.ok("compliance --rule time --running");
+  await cli.ok("compliance --rule clock --running");
 });
 
 test("a fix negates a setting that cannot be deleted, and its revert also returns the drift that it removed", async () => {

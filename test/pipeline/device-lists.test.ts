@@ -33,12 +33,12 @@ test.for([
 
 test.for([
   [["load", "sw1,sw9", "@"], "there is no device sw9"],
-  [["load", "sw1,site=ams", "@"], "or only names, as in r1,r2"],
+  [["load", "sw1,site=ams", "@"], "or only names, as in r1,r2", 2],
   [["load", "name in (sw1,sw2)", "@"], "to name devices, write r1,r2"],
   [["show", "sw1,sw2"], "name one device"],
   [["changes", "sw1,sw9", "--since", "-400d"], "there is no device sw9"],
-])("%j is refused with its cause", async ([words, cause]) => {
-  expect(await cli.tenure(words, "vlan 20")).toMatchObject({ code: 1, text: expect.stringContaining(cause) });
+])("%j is refused with its cause", async ([words, cause, code = 1]) => {
+  expect(await cli.tenure(words, "vlan 20")).toMatchObject({ code, text: expect.stringContaining(cause) });
 });
 
 test("a freeze of a list ends by the same names in any order", async () => {

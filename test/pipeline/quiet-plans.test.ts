@@ -8,6 +8,7 @@ import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
 import { startingConfig } from "../../simulator/shell/starting-config.ts";
 import { readModules } from "../../simulator/simulator-config.ts";
 import { commandLine } from "../support/cli/lab.ts";
+import { gainLine } from "../support/cli/switch-site.ts";
 import { LOGIN, interfaceXml, startSite } from "../support/pipeline-site.ts";
 import { expectQuiet, reviewPart } from "../support/plan-text.ts";
 import { ciSet } from "../support/resources/ci-sets.ts";
@@ -307,7 +308,7 @@ describe("accepted drift", () => {
       const name = `unsaved-${platformOf(release)}`;
       const device = await shell(name, release);
       expect(await accept(name)).not.toContain("device save");
-      device.load(device.text().replace(/^end$/mu, "ntp server 192.0.2.77\nend"));
+      gainLine(device.running, "ntp server 192.0.2.77");
       const [, command] = /^Warning: .*a reboot may lose it\. Run: tenure (.*)\.$/mu.exec(await accept(name));
       expect(await cli.apply(`plan create --device ${name} --direction accept`)).toMatch(/^applied/u);
       expect(device.startup).not.toContain("192.0.2.77");

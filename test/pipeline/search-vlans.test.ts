@@ -25,7 +25,12 @@ await added("dynamic", iosPort(1, "switchport mode dynamic desirable"));
 const [{ settings, configXml }] = exampleNetwork(1);
 const modules = await readModules(settings.modules);
 await site.imported(["listed"], { modules, initialConfigXml: configXml });
-await site.imported(["ranged"], { modules, initialConfigXml: configXml.replace("vlans>20<", "vlans>15..25<") });
+const withRanges = (text: string) =>
+  text.replace(/(trunk-vlans \{) (type .*?\})/u, "$1 type union { $2 type string; }");
+await site.imported(["ranged"], {
+  modules: modules.map(({ name, text }) => ({ name, text: withRanges(text) })),
+  initialConfigXml: configXml.replace("vlans>20<", "vlans>15..25<"),
+});
 
 const [yang] = ciSet("junos").paths;
 const JUNOS = `set vlans voice vlan-id 20
