@@ -2,7 +2,7 @@
 import { grouped } from "../../model/grouped.ts";
 import { isInSubtree } from "../../model/path.ts";
 import { namesText } from "../../plan/text/value-text.ts";
-import { type InterfaceSpec, carriedVlans, switchportText } from "../../resources/kinds/interface.ts";
+import { type InterfaceSpec, type Switchport, switchportText } from "../../resources/kinds/interface.ts";
 import { parseVlans } from "../../resources/kinds/notation.ts";
 import { routedVlan } from "../../resources/references/kind-uses.ts";
 import type { Answer, Gap, QueryNode } from "../query/subject.ts";
@@ -84,8 +84,14 @@ function membership(spec: InterfaceSpec, vlan: number): string | undefined {
   const { switchport } = spec;
   if (switchport === undefined)
     return Number(spec.vlan ?? routedVlan(spec)) === vlan ? `routed in VLAN ${String(vlan)}` : undefined;
-  const isImplied = switchport.mode === "trunk" ? switchport.vlans === "all" : (switchport.vlan ?? 1) === vlan;
-  return isImplied || carriedVlans(switchport).includes(vlan) ? switchportText(switchport) : undefined;
+  return carries(switchport, vlan) ? switchportText(switchport) : undefined;
+}
+
+/** VLAN 1 is the native VLAN of every trunk that names none, but the trunk carries it only if its list allows it. */
+function carries(port: Switchport, vlan: number): boolean {
+  if (port.mode === "access") return (port.vlan ?? 1) === vlan;
+  if (port.vlans === "all" || port.vlans?.includes(vlan) === true) return true;
+  return vlan !== 1 && port.nativeVlan === vlan;
 }
 
 /** A query has its integers as bigints. */
