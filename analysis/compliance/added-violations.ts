@@ -85,10 +85,12 @@ export function* addedViolations(
       [...found, ...unknown].map((each) => ({ ...each, device })),
     );
   }
-  const existing = new Set((yield* violations("before")).map(({ device, identity }) => `${device} ${identity}`));
-  const added = (yield* violations("after")).filter(
+  const earlier = yield* violations("before");
+  const existing = new Set(earlier.map(({ device, identity }) => `${device} ${identity}`));
+  const unexcused = (yield* violations("after")).filter(
     ({ device, identity, waiver }) => waiver === undefined && !existing.has(`${device} ${identity}`),
   );
+  const added = rule.severity === "error" ? withEarlierFailures(unexcused, earlier) : unexcused;
   // A duplicate is reported where the change adds it. Only if that is waived, at the node that had the value first.
   const taking = new Set(
     changes.flatMap(({ after, taken }) => taken.map(({ path }) => `${after.device.name} ${path}`)),
@@ -96,6 +98,17 @@ export function* addedViolations(
   const isTaking = ({ device, path }: AddedViolation): boolean => taking.has(`${device} ${path}`);
   const reported = new Set(added.filter((each) => each.kind === "duplicate" && isTaking(each)).map(({ text }) => text));
   return added.filter((each) => each.kind !== "duplicate" || isTaking(each) || !reported.has(each.text));
+}
+
+/** Tenure cannot tell whether a new value is further from the rule than the old one, so it refuses both. */
+function withEarlierFailures(
+  added: readonly AddedViolation[],
+  earlier: readonly AddedViolation[],
+): readonly AddedViolation[] {
+  const placeOf = ({ device, path, kind }: AddedViolation): string => JSON.stringify([device, path, kind]);
+  const failing = new Set(earlier.filter(({ kind }) => kind === "condition").map(placeOf));
+  const note = "The present value fails too, so a change of it must also correct it";
+  return added.map((each) => (failing.has(placeOf(each)) ? { ...each, message: `${each.message}. ${note}` } : each));
 }
 
 /** Why the change may violate the rule in a part of the device that cannot be read. */

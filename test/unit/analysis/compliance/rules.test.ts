@@ -285,6 +285,13 @@ test("a change of one entry of a user-ordered list adds a violation", () => {
   expect(addedBy(rule, deviceChange(steps(2), steps(9)))).toMatchObject([{ path: "/m:step[name='b']/weight" }]);
 });
 
+test("a new value that fails like the old one is refused with that reason", () => {
+  const steps = (weight: number): object => ({ "m:step": [{ name: "b", weight }] });
+  const rule = ruleOf({ path: "/step/weight", condition: "value < 9" });
+  expect(addedBy(rule, deviceChange(steps(9), steps(10)))[0].message).toContain("The present value fails too");
+  expect(addedBy(rule, deviceChange(steps(2), steps(10)))[0].message).not.toContain("present value");
+});
+
 test("a rule on a resource kind sees the change through the model family, and is waived by the resource's id", () => {
   const interfaces = (...mtus: readonly number[]): object => ({
     "openconfig-interfaces:interfaces": {
