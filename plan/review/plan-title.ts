@@ -67,8 +67,13 @@ export function revertTitle(plan: string, undone: string | undefined): string {
 function operationTitles(operation: OperationDocument): readonly string[] {
   if (operation.lines === undefined) return [nodeTitle(operation)];
   const context = operation.lines.context.map(publicLine);
-  const verb = operation.lines.after.length === 0 ? "delete" : "set";
-  return outerLines(operation).map((line) => `${verb} ${clipped([...context, line].join(" > "), LONGEST_LINE)}`);
+  const isDeleted = operation.lines.after.length === 0;
+  return outerLines(operation).map((line) => {
+    if (!isDeleted) return `set ${clipped([...context, line].join(" > "), LONGEST_LINE)}`;
+    // "delete interface Ethernet5 > shutdown" would read as the deletion of the port.
+    const place = context.length === 0 ? "" : ` from ${context.join(" > ")}`;
+    return `delete ${clipped(line + place, LONGEST_LINE)}`;
+  });
 }
 
 function nodeTitle({ op, path, after }: OperationDocument): string {

@@ -103,6 +103,7 @@ test("the title of an edit names its line, or the blocks of several", () => {
   const removal = operation([], ["bgp 1", " vlans 7"], []);
   expect(editTitle([set])).toBe("set port e1 > mtu 9000");
   expect(editTitle([removal])).toBe("delete bgp 1");
+  expect(editTitle([operation(["port e1"], ["shutdown"], [])])).toBe("delete shutdown from port e1");
   expect(editTitle([set, set, removal, operation([], [], ["ntp a"])])).toBe("change port e1, bgp 1 and 1 more");
   expect(editTitle([set, removal])).toBe("set port e1 > mtu 9000; delete bgp 1");
 });
