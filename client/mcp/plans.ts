@@ -24,7 +24,12 @@ const change = z.discriminatedUnion("kind", [
     path,
     value: z.string().optional().describe("A leaf takes the string as it is. Other nodes take YAML or JSON."),
   }),
-  z.strictObject({ kind: z.literal("delete"), devices: selector, path }),
+  z.strictObject({
+    kind: z.literal("delete"),
+    devices: selector,
+    path,
+    also: z.array(path).max(200).optional().describe("Further paths to delete."),
+  }),
   z.strictObject({
     kind: z.literal("load"),
     devices: selector,

@@ -33,22 +33,32 @@ export function* compileEdit(given: Edit, target: EditTarget): Steps<Result<Comp
   const edit = given.kind === "set" ? withLastWord(given, target) : given;
   const context = { target, base: editBase(edit.kind === "load" ? edit.file.name : "PATH") };
   if (edit.kind === "load") return yield* compileLoad(edit, context);
+  if (edit.kind === "delete") {
+    const roots = allOk([edit.path, ...(edit.also ?? [])].map((text) => deletedRoot(text, context)));
+    return mapOk(roots, (clear) => ({ yields: [], clear, isDeletion: true }));
+  }
   const parsed = parseEditedPath(target.schema, target.desired, edit.path);
   if (parsed.kind === "error") return parsed;
-  const { path, schema } = edit.kind === "set" ? parsed.value : storedNode(target.schema, target.desired, parsed.value);
-  if (schema === undefined)
-    return failure([
-      editProblem("edit-path", `cannot ${edit.kind} the whole configuration`, "tenure load DEVICE FILE --replace /"),
-    ]);
-  const place = { path, schema, position: context.base.writer };
-  if (edit.kind === "set") {
-    const yields = setYields(edit, place, context);
-    return yields.kind === "ok" ? withKeyTargets(namedEdit(yields.value, target), context) : yields;
-  }
-  return mapOk(absentYield(place, context), () => ({
-    yields: [],
-    clear: [formatInstancePath(deletedWith(target.schema, path))],
-  }));
+  const { path, schema } = parsed.value;
+  if (schema === undefined) return wholeConfiguration("set");
+  const yields = setYields(edit, { path, schema, position: context.base.writer }, context);
+  return yields.kind === "ok" ? withKeyTargets(namedEdit(yields.value, target), context) : yields;
+}
+
+function deletedRoot(text: string, context: YieldContext & { readonly target: EditTarget }): Result<string> {
+  const { target, base } = context;
+  const parsed = parseEditedPath(target.schema, target.desired, text);
+  if (parsed.kind === "error") return parsed;
+  const { path, schema } = storedNode(target.schema, target.desired, parsed.value);
+  if (schema === undefined) return wholeConfiguration("delete");
+  const deletable = absentYield({ path, schema, position: base.writer }, context);
+  return mapOk(deletable, () => formatInstancePath(deletedWith(target.schema, path)));
+}
+
+function wholeConfiguration(verb: "set" | "delete"): Result<never> {
+  return failure([
+    editProblem("edit-path", `cannot ${verb} the whole configuration`, "tenure load DEVICE FILE --replace /"),
+  ]);
 }
 
 function* compileFix({ rule, devices, ...options }: FixEdit, target: EditTarget): Steps<Result<CompiledEdit>> {

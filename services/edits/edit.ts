@@ -3,7 +3,14 @@ import type { CountedList } from "../../codec/cli/lists/typed-lists.ts";
 import type { RuleInsert } from "../documents/rule-fields.ts";
 import type { Yield } from "../compile/yield.ts";
 
-export type Edit = SetEdit | { readonly kind: "delete"; readonly path: string } | LoadEdit | FixEdit;
+export type Edit = SetEdit | DeleteEdit | LoadEdit | FixEdit;
+
+export interface DeleteEdit {
+  readonly kind: "delete";
+  readonly path: string;
+  /** Further paths. */
+  readonly also?: readonly string[] | undefined;
+}
 
 export interface SetEdit {
   readonly kind: "set";
@@ -45,6 +52,8 @@ export interface CompiledEdit {
   readonly yields: readonly Yield[];
   /** Subtrees in which everything but the yields is deleted. */
   readonly clear: readonly string[];
+  /** It is a `delete`, so each path of `clear` must exist on one of its devices. */
+  readonly isDeletion?: true;
   /** Paths of the volatile entries that a load left out. */
   readonly skipped?: readonly string[];
   /** Set for CLI text, whose derived lines are already among the yields: the paths of its lines in their order. */

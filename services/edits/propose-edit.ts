@@ -1,7 +1,7 @@
 /** Turns edits into a proposal. An edit owns nothing; like a later put, it overrides what services require. */
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import { isConfigured } from "../../model/item.ts";
-import { subtreeRoots } from "../../model/path.ts";
+import { isInSubtree, subtreeRoots } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { Steps } from "../../model/steps.ts";
 import { type DesiredState, type DeviceId, MANUAL_EDIT, type Setter } from "../desired-state.ts";
@@ -51,8 +51,10 @@ export function* proposeEdit(
   }
   const explanations = explained.flat();
   const [first] = edits.values();
+  const missing = first?.isDeletion ? first.clear.filter((_, index) => !deletesAny(index, drafts, edits)) : [];
+  if (missing.length > 0) return failure(missing.map(nothingToDo));
   if (explanations.length === 0 && first?.yields.length === 0 && first.written === undefined)
-    return failure([nothingToDo(first)]);
+    return failure([nothingToDo(first.clear[0])]);
   const statuses = statusWrites(state, drafts, [], { kind: "submission", writers: () => MANUAL_EDIT });
   const writes = { services: [], definitions: [], statuses };
   return ok(yield* proposalOf(state, { drafts, explanations, requests, writes }));
@@ -66,7 +68,22 @@ function asStored(draft: DeviceDraft, edit: CompiledEdit): CompiledEdit {
   return { yields: yields.filter(({ absent }) => absent !== true), clear: [...edit.clear, ...defaults] };
 }
 
-function nothingToDo({ clear: [path] }: CompiledEdit): Diagnostic {
+/** Some device had configuration at the path with this index. Each device may spell the path in its own way. */
+function deletesAny(
+  index: number,
+  drafts: ReadonlyMap<DeviceId, DeviceDraft>,
+  edits: ReadonlyMap<DeviceId, CompiledEdit>,
+): boolean {
+  return [...drafts].some(([id, draft]) => {
+    const root = edits.get(id)?.clear[index];
+    return (
+      root !== undefined &&
+      draft.touched().some((path) => isInSubtree(path, root) && isConfigured(draft.base.items.get(path)?.item))
+    );
+  });
+}
+
+function nothingToDo(path: string | undefined): Diagnostic {
   if (path === undefined)
     return editProblem("not-set", "the value holds no configuration", "to delete nodes, use tenure delete");
   return editProblem(

@@ -50,13 +50,17 @@ export function addEdit(program: Command, cli: CliRun): void {
     },
   });
 
-  addCommand<ChangeFlags>(program, cli, {
+  addCommand<ChangeFlags & { readonly also?: readonly string[] }>(program, cli, {
     usage: "delete <device> <path>",
     join: (args) => joinPath(args),
     summary: "Plan deleting a node and everything below it. DEVICE is a name or a selector.",
-    examples: ["tenure delete r1 '/vlans/vlan[id=20]'", "tenure delete site=ams '/system/dns-server[.=198.51.100.53]'"],
-    options: changeFlags(),
-    run: (call) => submit(call, { kind: "delete", path: argument(call.args, 1) }),
+    examples: [
+      "tenure delete r1 '/vlans/vlan[id=20]'",
+      "tenure delete site=ams '/system/dns-server[.=198.51.100.53]'",
+      "tenure delete r1 'vlans vlan 20' --also 'vlans vlan 30'",
+    ],
+    options: [repeated("--also <path>", "delete this path too, in the same plan; repeatable"), ...changeFlags()],
+    run: (call) => submit(call, { kind: "delete", path: argument(call.args, 1), also: call.options.also }),
   });
 
   addCommand<ChangeFlags & { readonly replace?: readonly string[] }>(program, cli, {

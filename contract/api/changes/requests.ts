@@ -110,7 +110,11 @@ const edit = z.discriminatedUnion("kind", [
       ({ value, secretRef }) => value === undefined || secretRef === undefined,
       "give a value or a secret reference, not both",
     ),
-  z.strictObject({ kind: z.literal("delete"), path: text }),
+  z.strictObject({
+    kind: z.literal("delete"),
+    path: text,
+    also: z.array(text).max(200).optional().describe("Further paths to delete."),
+  }),
   z.strictObject({
     kind: z.literal("load"),
     file: z.strictObject({ name: text, text: z.string() }),
