@@ -1,4 +1,4 @@
-/** `--yang DIR --from FILE..`: saved configurations that stand for devices. */
+/** `--from FILE..`: saved configurations that stand for devices. */
 import { parse, resolve, sep } from "node:path";
 import type { Option } from "commander";
 import type { ReadTree } from "../../../codec/data-scope.ts";
@@ -11,7 +11,7 @@ import { CliError, usageError } from "../../cli-error.ts";
 import { DEVICE_NAME } from "../../inventory/device-request.ts";
 import { option } from "../command.ts";
 import type { Session } from "../session.ts";
-import { fitting, formatOfFile } from "./data-file.ts";
+import { fitting, formatOfFile, readSaved } from "./data-file.ts";
 import { type ProfileOptions, chosenProfile, readDeviceFile, scopeWarnings } from "./device-profile.ts";
 import { reportWarnings } from "./findings.ts";
 import { vendorProfile } from "./profile-file.ts";
@@ -38,10 +38,7 @@ export interface SavedDevice {
 
 export function savedOptions(): readonly Option[] {
   return [
-    option(
-      "--from <files...>",
-      "XML, JSON, or Junos or SR Linux text, one file for each device; NAME=FILE names the device",
-    ),
+    option("--from <files...>", "XML, JSON or CLI text, one file for each device; NAME=FILE names the device"),
     yangOption().makeOptionMandatory(false),
     profileOption("default: that of the modules' vendor"),
     moduleOption(),
@@ -59,8 +56,11 @@ export function checkSavedOptions(options: SavedOptions): void {
 export async function* readSavedDevices(session: Session, options: SavedOptions): AsyncGenerator<SavedDevice> {
   const { from, yang } = options;
   if (from === undefined) return;
-  if (yang === undefined) throw usageError("--from requires --yang DIR, the directory of the devices' YANG modules");
   const chosen = await chosenProfile(options);
+  if (yang === undefined && chosen?.dialect === undefined)
+    throw usageError(
+      "--from requires --yang DIR, the directory of the devices' YANG modules. For CLI text, give a CLI profile instead, such as --profile frr",
+    );
   const models = new Map<string, Promise<readonly [Schema, DeviceProfile]>>();
   for (const [name, path] of namedFiles(from)) {
     const file = await readDeviceFile(path, chosen);
@@ -69,12 +69,16 @@ export async function* readSavedDevices(session: Session, options: SavedOptions)
       const loaded = await loadSchema(session, { ...options, yang }, features);
       return [loaded, chosen ?? (await vendorProfile(loaded)) ?? standardProfile("netconf")] as const;
     });
-    const read = readData(schema, file, { format: formatOfFile(file, schema), nodes: "config", profile });
+    const reading = { format: formatOfFile(file, schema), nodes: "config", profile } as const;
+    const read =
+      yang === undefined
+        ? await readSaved(schema, file, { ...reading, role: "observed" })
+        : readData(schema, file, reading);
     const tree = await fitting(read, file);
     if (read.kind === "ok") reportWarnings(session, read.warnings);
     const diagnostics = scopeWarnings(tree);
     if (tree.roots.size === 0 && diagnostics.length > 0) {
-      const message = `nothing in ${file.name} fits the modules in ${yang} and the profile ${profile.name}`;
+      const message = `nothing in ${file.name} fits ${yang === undefined ? "" : `the modules in ${yang} and `}the profile ${profile.name}`;
       throw new CliError({ code: "invalid-data", message, diagnostics, remedy: "check --yang and --profile" });
     }
     yield { name, tree, profile };

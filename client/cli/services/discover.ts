@@ -42,6 +42,7 @@ export function addDiscover(program: Command, cli: CliRun): void {
       "tenure discover role=leaf --kind VLAN --kind Interface --out services",
       "tenure discover sw1 sw2 --definition access-port --out ports",
       "tenure discover --yang ./models --from leaf1.json leaf2.json",
+      "tenure discover --profile frr --from r1.conf r2.conf",
     ],
     options: [
       option("--out <dir>", "write the documents here; existing files are never replaced (default: only list them)"),
@@ -66,7 +67,7 @@ async function discover(call: CommandCall<DiscoverOptions>): Promise<ExitCode> {
   if (out === "") throw usageError("--out needs a directory");
   checkSavedOptions(options);
   if ((from === undefined) === (args.length === 0))
-    throw usageError("give either devices, such as '*', or --yang DIR --from FILE");
+    throw usageError("give either devices, such as '*', or --from FILE");
   const {
     findings: all,
     taken = [],

@@ -82,6 +82,10 @@ async function simulate({ session, args, options }: CommandCall<SimulateOptions>
 }
 
 async function savedDevices(session: Session, options: SavedOptions): Promise<readonly LabDevice[]> {
+  if (options.from !== undefined && options.yang === undefined)
+    throw usageError(
+      "--from requires --yang DIR, the directory of the devices' YANG modules. For CLI text, use --shell RELEASE=FILE",
+    );
   const devices: LabDevice[] = [];
   for await (const { name, tree, profile } of readSavedDevices(session, options)) {
     reportUnread(session, name, tree);
