@@ -1,6 +1,7 @@
 /** The registry of model families. No other file outside `families/` may import one. */
 import type { DataSchemaNode } from "../model/schema.ts";
 import { eosCli, iosCli } from "./families/cli/family.ts";
+import { generic } from "./families/generic/family.ts";
 import { ietf } from "./families/ietf/family.ts";
 import { iosxe } from "./families/iosxe/family.ts";
 import { junos } from "./families/junos/family.ts";
@@ -14,6 +15,15 @@ import { nativeCapability } from "./mapping/native-subtrees.ts";
 
 /** In order of preference: a native model covers more of a device than its standard models do. */
 export const FAMILIES: readonly ModelFamily[] = [iosxe, junos, srlinux, openconfig, ietf, iosCli, eosCli];
+
+export const GENERIC_FAMILY: ModelFamily = generic;
+
+/** Those that the record of a put can name. */
+export const RECORDED_FAMILIES: readonly ModelFamily[] = [...FAMILIES, GENERIC_FAMILY];
+
+export function recordedFamily(name: string | undefined): ModelFamily | undefined {
+  return RECORDED_FAMILIES.find((family) => family.name === name);
+}
 
 /** `managedRoots` are the top-level nodes that the device's profile lets Tenure write. Ask `familyFor`, which finds them. */
 export function familyOf(managedRoots: readonly DataSchemaNode[]): ModelFamily | undefined {
@@ -38,9 +48,9 @@ export function capabilitiesOf(family: ModelFamily): ReadonlyMap<string, Capabil
   ]);
 }
 
-const CAPABILITIES = new Map(FAMILIES.map((family) => [family, capabilitiesOf(family)]));
+const CAPABILITIES = new Map(RECORDED_FAMILIES.map((family) => [family, capabilitiesOf(family)]));
 
-/** For one of `FAMILIES`. Unlike `capabilitiesOf`, it is cheap enough to ask for each service and device. */
+/** For one of `RECORDED_FAMILIES`. Unlike `capabilitiesOf`, it is cheap enough to ask for each service and device. */
 export function capabilityOf(family: ModelFamily, kind: string): Capability | undefined {
   return CAPABILITIES.get(family)?.get(kind);
 }

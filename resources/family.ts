@@ -230,6 +230,8 @@ export interface ModelFamily {
   readonly nativeFeatures?: Readonly<Record<string, readonly string[]>>;
   /** The lists whose entries other objects inherit from, as paths without keys. Discovery offers each entry as one Native resource. */
   readonly templates?: readonly string[];
+  /** The lists of objects that no kind covers, as paths without keys. Discovery gives each entry a Native resource, however deep it lies. */
+  readonly objectLists?: readonly string[];
   /** Names of user-ordered lists whose order has no effect. Discovery may give each entry its own Native resource. */
   readonly unorderedLists?: readonly string[];
   /**

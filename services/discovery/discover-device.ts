@@ -1,6 +1,7 @@
 /** Finds the service documents that describe one device's desired configuration as it is. */
 import { familyFor } from "../resources/device-family.ts";
-import { FAMILIES, KINDS } from "../../resources/families.ts";
+import { GENERIC_FAMILY, KINDS } from "../../resources/families.ts";
+import { NATIVE } from "../../resources/kinds/native.ts";
 import type { DeviceConfig } from "../../resources/read-resources.ts";
 import { deviceVariables } from "../compile/expression.ts";
 import type { DefinitionDocument } from "../documents/document-types.ts";
@@ -9,7 +10,7 @@ import { idsOf, statedBridges } from "../resources/stated-bridges.ts";
 import { type FleetBridges, proposedBridges } from "./bridge-ids.ts";
 import { definitionCandidates } from "./definition/definition-candidates.ts";
 import { discoverResources } from "./discover-resources.ts";
-import type { Findings, Proved, Skipped } from "./findings.ts";
+import type { Findings, Proved } from "./findings.ts";
 import { redacted, redactorOf, withoutLeaks } from "./fingerprints.ts";
 import { rebuildLeniently } from "./leaner-documents.ts";
 import { omittedNodes, suppliedNodes } from "./omitted-nodes.ts";
@@ -28,13 +29,6 @@ export interface DiscoveryOptions extends ProofOptions {
   /** The stored services, which may take objects of this device. */
   readonly others?: OtherServices | undefined;
 }
-
-const NO_FAMILY: Skipped = {
-  kind: "",
-  name: "",
-  reason: "no-family",
-  message: `the device's managed modules are of no model family (${FAMILIES.map(({ name }) => name).join(", ")})`,
-};
 
 /** The kinds of a comma-separated list, in which case does not matter. */
 export function knownKinds(list: string | undefined, refusal: (message: string) => Error): string[] | undefined {
@@ -59,7 +53,9 @@ export async function discoverDevice(target: DiscoveryTarget, options: Discovery
     return redacted(await compared(findingsOf(proof)), redact);
   }
   const source = resourceSource(target, config, options);
-  if (source === undefined) return { proved: [], skipped: [NO_FAMILY] };
+  const obstacle = source.family === GENERIC_FAMILY ? whyNoNativeDocuments(target, kinds) : undefined;
+  if (obstacle !== undefined)
+    return { proved: [], skipped: [{ kind: "", name: "", reason: "no-family", message: obstacle }] };
 
   const survey = surveyDevice(target, source);
   const found = await discoverResources(survey, kinds, options);
@@ -81,6 +77,13 @@ export async function discoverDevice(target: DiscoveryTarget, options: Discovery
   const documents = { ...proof, objects, displaced: displacedDocuments(findings, proof) };
   const share = shareOf(documents, onEmptyDevice.rebuilt, survey);
   return redacted(withTenants({ ...findings, share }, proof, findTenants(found, target)), redact);
+}
+
+/** For a device without a model family. A read-only dialect only guesses which lines have secrets. */
+function whyNoNativeDocuments({ isReadOnly }: DiscoveryTarget, kinds: DiscoveryOptions["kinds"]): string | undefined {
+  if (isReadOnly === true) return "the device's profile is read-only, so no service can manage it";
+  if (kinds === undefined || kinds.includes(NATIVE)) return undefined;
+  return "the device's managed modules are of no model family, so it has only the kind Native";
 }
 
 /** Those that are not written, because a service takes their object that is not known to be equal. */
@@ -142,9 +145,8 @@ export function resourceSource(
   { schema, readRules, metadata }: Pick<DiscoveryTarget, "schema" | "readRules" | "metadata">,
   config: DeviceConfig,
   { providerConfigs }: Pick<DiscoveryOptions, "providerConfigs">,
-): ResourceSource | undefined {
-  const family = familyFor(schema, readRules);
-  if (family === undefined) return undefined;
+): ResourceSource {
+  const family = familyFor(schema, readRules) ?? GENERIC_FAMILY;
   const given = providerConfigs?.get(metadata?.providerConfigRef ?? "");
   const providerConfig = given?.family === family.name ? given.spec : {};
   return { family, providerConfig, config };

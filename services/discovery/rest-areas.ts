@@ -32,8 +32,8 @@ const IDENTITY_MODULE = /^[a-z]\w*-[\w-]+:(?=[A-Za-z])/u;
  */
 export function areaOf(path: string, rules: AreaRules): string {
   const steps = pathsDownTo(path);
-  const template = steps.find((step) => isTemplate(step, rules.family));
-  if (template !== undefined) return template;
+  const object = steps.find((step) => isTemplate(step, rules.family) || isEntryOf(step, rules.family.objectLists));
+  if (object !== undefined) return object;
   const scope = steps.map((step) => isScope(step, rules)).lastIndexOf(true);
   const below = steps.slice(scope + 1);
   const entry = below.slice(0, ENTRY_DEPTH).find((step) => rules.schemaOf(step)?.kind === "list");
@@ -55,10 +55,12 @@ export function pathsDownTo(path: string): readonly string[] {
   return pathSegments(path).map((segment) => (text += `/${segment}`));
 }
 
-/** Such as `system services` or `firewall policer gold`. */
-export function areaName(area: string): string {
+/** Such as `system services` or `firewall policer gold`. An object that lies deep is named by its first and last step. */
+export function areaName(area: string, { objectLists }: ModelFamily): string {
   const steps = pathSegments(area).map(stepOf);
-  const named = steps.length > 1 && isModelRoot(steps[0]?.name ?? "") ? steps.slice(1) : steps;
+  const all = steps.length > 1 && isModelRoot(steps[0]?.name ?? "") ? steps.slice(1) : steps;
+  const isDeep = all.length > ENTRY_DEPTH && isEntryOf(area, objectLists);
+  const named = isDeep ? [...all.slice(0, 1), ...all.slice(-1)] : all;
   const words = named.flatMap(({ name, keys }, at) => {
     const isWrapper = localName(name) === `${localName(named[at + 1]?.name ?? "")}s`;
     return isWrapper ? [] : [localName(name), ...keys.map(([, value]) => value.replace(IDENTITY_MODULE, ""))];
@@ -68,9 +70,14 @@ export function areaName(area: string): string {
 
 /** The path is an entry of one of the family's lists of templates. */
 export function isTemplate(path: string, { templates }: ModelFamily): boolean {
-  if (templates === undefined || !path.endsWith("]")) return false;
+  return isEntryOf(path, templates);
+}
+
+/** `lists` are paths without modules and keys. */
+function isEntryOf(path: string, lists: readonly string[] | undefined): boolean {
+  if (lists === undefined || !path.endsWith("]")) return false;
   const names = pathSegments(path).map((segment) => localName(stepOf(segment).name));
-  return templates.includes(names.join("/"));
+  return lists.includes(names.join("/"));
 }
 
 function isScope(step: string, { schemaOf, isShared }: AreaRules): boolean {

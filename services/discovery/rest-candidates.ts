@@ -43,7 +43,7 @@ export function restCandidates(survey: Survey, { subtrees, isStray, written, own
     const isTaken = paths.some((path) => owned.has(path));
     const roots = isTaken ? new Set(free.flatMap((path) => highestOutside(path, occupied))) : [area];
     const stated = subtreesOf([...roots], pathsAndAncestors(free), survey);
-    return stated.length === 0 ? [] : restCandidate(area, stated);
+    return stated.length === 0 ? [] : restCandidate(area, areaName(area, source.family), stated);
   });
 }
 
@@ -63,10 +63,10 @@ function subtreesOf(roots: readonly string[], nodes: ReadonlySet<string>, survey
   });
 }
 
-function restCandidate(area: string, subtrees: NativeSpec["subtrees"]): Candidate {
+function restCandidate(area: string, name: string, subtrees: NativeSpec["subtrees"]): Candidate {
   return {
     kind: NATIVE,
-    name: areaName(area),
+    name,
     nodes: [],
     area,
     obstacles: ["no kind covers it"],

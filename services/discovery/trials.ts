@@ -34,6 +34,8 @@ export interface DiscoveryTarget extends Omit<InstanceTarget, "desired" | "secre
   readonly desired: DesiredDevice;
   readonly services: readonly PresentService[];
   readonly quirks?: Pick<DeviceQuirks, "reserved" | "volatile">;
+  /** Its profile cannot write. */
+  readonly isReadOnly?: boolean;
   readonly policy?: ValidationPolicy | undefined;
   /** Paths of the nodes that the last read of the device left out. */
   readonly unmanaged?: readonly string[] | undefined;

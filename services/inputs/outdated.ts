@@ -1,7 +1,7 @@
 /** Compares what an instance was compiled from with the present devices and documents. */
 import { appendTo } from "../../model/grouped.ts";
 import { namesText } from "../../plan/text/value-text.ts";
-import { FAMILIES, KINDS } from "../../resources/families.ts";
+import { KINDS, RECORDED_FAMILIES } from "../../resources/families.ts";
 import type { ModelFamily } from "../../resources/family.ts";
 import type { DefinitionWrite, DeviceId, ServiceState } from "../desired-state.ts";
 import type { UsedDocument } from "../instance-details.ts";
@@ -43,7 +43,7 @@ export function outdatedReasons(
     ...(service.details?.documents ?? []).flatMap((used) => documentReasons(used, present)),
     ...(written === undefined ? [] : targetReasons(service, written, present)),
     ...metadataReasons(service, present),
-    ...FAMILIES.flatMap((family) => familyReasons(service, family, present)),
+    ...RECORDED_FAMILIES.flatMap((family) => familyReasons(service, family, present)),
   ];
 }
 

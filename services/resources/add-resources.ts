@@ -2,7 +2,8 @@
 import { compareText } from "../../model/compare-text.ts";
 import { type Diagnostic, type Result, allOk, failure, mapOk } from "../../model/diagnostic.ts";
 import { grouped } from "../../model/grouped.ts";
-import { FAMILIES } from "../../resources/families.ts";
+import { GENERIC_FAMILY } from "../../resources/families.ts";
+import { NATIVE } from "../../resources/kinds/native.ts";
 import { type DeviceResult, byDevice, mergedDiagnostics } from "../compile/device-results.ts";
 import { sealYields } from "../compile/secret-values.ts";
 import type { Yield } from "../compile/yield.ts";
@@ -109,8 +110,9 @@ async function compileDevice(
   { providerConfigs = new Map(), keptConfigs, inputLog, previous: lastPuts, repairs, services }: ResourceOptions,
 ): Promise<Result<readonly InstanceOnDevice[]>> {
   const { id: device, schema, readRules, desired = { items: new Map(), links: [] } } = target;
-  const family = familyFor(schema, readRules);
-  if (family === undefined) return allOk(resources.slice(0, 1).map(noFamily));
+  const family = familyFor(schema, readRules) ?? GENERIC_FAMILY;
+  const unmappable = family === GENERIC_FAMILY ? resources.find(({ rule }) => rule.kind !== NATIVE) : undefined;
+  if (unmappable !== undefined) return noFamily(unmappable);
   const replaced = replacedOn(device, changes);
   const previous = new Map([...replaced.keys()].map((service) => [service, lastPuts?.get(service)?.get(device) ?? []]));
   const isRepaired = (service: string): boolean => repairs === undefined || repairs(service, device) !== undefined;
@@ -151,7 +153,7 @@ async function compileDevice(
 }
 
 function noFamily(resource: ExpandedResource): Result<never> {
-  const message = `the device's managed modules are of no model family (${FAMILIES.map(({ name }) => name).join(", ")})`;
+  const message = "the device's managed modules are of no model family; use a Native resource or a template";
   return inChain(
     failure([resourceError(resource, { reason: "CapabilityMissing", field: "", message })]),
     resource.chain,

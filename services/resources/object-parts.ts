@@ -1,5 +1,5 @@
 /** The parts of deleted objects that lie elsewhere in the tree, such as the SSH keys of an IOS-XE user. */
-import { FAMILIES, capabilitiesOf } from "../../resources/families.ts";
+import { capabilitiesOf, recordedFamily } from "../../resources/families.ts";
 import type { Capability } from "../../resources/family.ts";
 import { ConfigNode } from "../../resources/mapping/config-node.ts";
 import { newMapping } from "../../resources/mapping/mapping.ts";
@@ -61,7 +61,7 @@ function capabilitiesIn(
   stored: ServiceState | undefined,
 ): ReadonlySet<Capability> {
   const record = stored?.details?.resources?.find(({ device }) => device === draft.base.device);
-  const family = edits[0]?.family ?? FAMILIES.find(({ name }) => name === record?.family);
+  const family = edits[0]?.family ?? recordedFamily(record?.family);
   if (family === undefined) return new Set();
   const all = capabilitiesOf(family);
   const summaries = [

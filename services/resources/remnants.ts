@@ -5,7 +5,7 @@
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import { isAtOrBelow, isWithin, parentPathText, pathsAndAncestors } from "../../model/path.ts";
-import { FAMILIES, KINDS, capabilitiesOf, capabilityOf } from "../../resources/families.ts";
+import { KINDS, capabilitiesOf, capabilityOf, recordedFamily } from "../../resources/families.ts";
 import { type ChangedConfig, type ModelFamily, type Reading, entriesOf } from "../../resources/family.ts";
 import { NATIVE } from "../../resources/kinds/native.ts";
 import { ConfigNode } from "../../resources/mapping/config-node.ts";
@@ -42,7 +42,7 @@ export function remnantErrors(
   const configs = new Map<ModelFamily, ChangedConfig>();
   return changes.flatMap((change) => {
     const record = services.get(change.service)?.details?.resources?.find(({ device }) => device === draft.base.device);
-    const family = FAMILIES.find(({ name }) => name === record?.family);
+    const family = recordedFamily(record?.family);
     if (record === undefined || family === undefined) return [];
     let entries: readonly StrandedEntry[] | undefined;
     const removal: Removal = {

@@ -16,17 +16,8 @@ const MODULE = `module lab {
   }
 }`;
 
-/** A device takes resources only if it has a module of a known family. */
-const FAMILY_MODULE = `module ietf-system {
-  yang-version 1.1; namespace "urn:tenure:test:system"; prefix sys;
-  revision 2026-01-01;
-  container system { leaf contact { type string; } }
-}`;
-
-export const MODULES = [
-  { name: "lab.yang", text: MODULE },
-  { name: "ietf-system.yang", text: FAMILY_MODULE },
-];
+/** They belong to no model family, which a Native resource does not need. */
+export const MODULES = [{ name: "lab.yang", text: MODULE }];
 
 export const POLICY = {
   kind: "approval-policy",

@@ -1,5 +1,6 @@
 /** `tenure discover --from`: discovery on saved configurations, as if they had just been imported. */
 import { withExemptions } from "../../../model/validation/policy.ts";
+import { isReadOnlyCli } from "../../../plan/cli/read-only.ts";
 import type { Bridge } from "../../../resources/family.ts";
 import { bridgesOf, commonIds, needsId } from "../../../services/discovery/bridge-ids.ts";
 import { type DiscoveryOptions, discoverDevice, knownKinds } from "../../../services/discovery/discover-device.ts";
@@ -54,6 +55,7 @@ function targetOf({ name, tree, profile }: SavedDevice): DiscoveryTarget {
     ...secretRules,
     readRules: profile,
     quirks: profile.quirks,
+    isReadOnly: isReadOnlyCli(profile),
     policy: withExemptions(undefined, profile.quirks.exemptions),
     unmanaged: tree.unmanaged?.map(({ path }) => path),
   };

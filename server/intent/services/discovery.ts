@@ -4,6 +4,7 @@ import type { DeviceDiscovery } from "../../../contract/api/services/views.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { appendTo, grouped } from "../../../model/grouped.ts";
 import { withExemptions } from "../../../model/validation/policy.ts";
+import { isReadOnlyCli } from "../../../plan/cli/read-only.ts";
 import { acceptsLiteral } from "../../../plan/device/secrets/secret-rule.ts";
 import { KINDS } from "../../../resources/families.ts";
 import type { Bridge } from "../../../resources/family.ts";
@@ -69,6 +70,7 @@ export function discoverer(
       acceptsLiteral: (node) => acceptsLiteral(profile.quirks.secrets, node),
       readRules: profile,
       quirks: profile.quirks,
+      isReadOnly: isReadOnlyCli(profile),
       policy: withExemptions(context.validationPolicy, profile.quirks.exemptions),
       unmanaged: (await deviceScope(store, record.id))?.unmanaged.map(({ path }) => path),
     };

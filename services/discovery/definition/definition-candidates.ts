@@ -1,4 +1,5 @@
 /** The instances of a definition that a device's configuration suggests. They are still to be proved. */
+import { GENERIC_FAMILY } from "../../../resources/families.ts";
 import { getOrCreate, grouped } from "../../../model/grouped.ts";
 import { type Scope, scalarText } from "../../compile/expression.ts";
 import type { DefinitionDocument, Rule } from "../../documents/document-types.ts";
@@ -14,8 +15,7 @@ import { NoMatchError, ONE_ROW, type Row, type Table, connected, joined, rowKey 
 
 export interface DefinitionSource {
   readonly rules: RuleSource;
-  /** Undefined if the device has no model family. */
-  readonly resources: ResourceSource | undefined;
+  readonly resources: ResourceSource;
   readonly scope: Scope;
   readonly breathe: () => Promise<void>;
 }
@@ -88,7 +88,8 @@ async function tablesOf(
     await add(rule, (reader) => ruleTables(rule, reader, source.rules));
   const objects = new Map<string, readonly ReadObject[]>();
   const objectsOf = (kind: string): readonly ReadObject[] => {
-    if (source.resources === undefined) throw new NoMatchError("the device's managed modules are of no model family");
+    if (source.resources.family === GENERIC_FAMILY)
+      throw new NoMatchError("the device's managed modules are of no model family");
     const read = readObjects(kind, source.resources);
     for (const each of read.skipped) skipped.push(each);
     return read.objects;

@@ -1,5 +1,5 @@
 /** The objects of a device that a submission leaves without a document. */
-import { FAMILIES } from "../../../resources/families.ts";
+import { recordedFamily } from "../../../resources/families.ts";
 import type { ModelFamily } from "../../../resources/family.ts";
 import { isPhysicalPort } from "../../../resources/objects/logical-objects.ts";
 import type { DesiredState, DeviceId, ServiceLink } from "../../desired-state.ts";
@@ -47,7 +47,7 @@ export function resourceHistory(
   const record = stored?.details?.resources?.find((each) => each.device === device);
   const before = record?.preconditions === undefined ? record?.resources : record.previous;
   return {
-    family: FAMILIES.find(({ name }) => name === record?.family),
+    family: recordedFamily(record?.family),
     before: before ?? [],
     after: resourcesOn(put?.details, device),
     deletesObjects: (put ?? stored)?.details?.inputs?.deletesObjects === true,
