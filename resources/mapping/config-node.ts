@@ -281,6 +281,13 @@ export class ConfigNode {
     else node.refuse("InvalidArgument", field, "the device has no secret to keep; give a reference such as env:NAME");
   }
 
+  /** Owns a leaf that a field needs without giving its value, such as a BFD interval. A native setting may replace it. */
+  choose(path: string, value: Scalar | undefined): void {
+    if (value === undefined) return;
+    const item = this.at(path).#item(value);
+    this.#own("text" in item ? { ...item, chosen: true } : item);
+  }
+
   /** Owns the first entry of a leaf-list in the user's order. */
   setFirst(path: string, value: Scalar): void {
     const item = this.at(path).#item(value);
@@ -344,6 +351,16 @@ export class ConfigNode {
       const filter = where && at && "text" in at ? { where: entryFilter(this.#mapping.schema, item, at, where) } : {};
       this.#yield({ ...item, absent: true, exclusive: filter });
     }
+  }
+
+  /**
+   * Like `only`, and a node that is added here later makes the service inconsistent. The claim is a dependency, because
+   * the service may also own the node itself, and has one link for each path and relation.
+   */
+  claimSubtree(): void {
+    const item = this.only().#item(undefined);
+    if ("text" in item && item.schema.kind !== "leaf")
+      this.#yield({ ...item, relation: "depends", absent: true, exclusive: {} });
   }
 
   /** Owns this list entry or presence container. */

@@ -46,6 +46,8 @@ export interface ResourceItem {
   readonly secretWords?: readonly (string | { readonly secretRef: string })[];
   /** The value of the leaf without the items of the document. */
   readonly rest?: PlainValue;
+  /** See `ConfigNode.choose`. */
+  readonly chosen?: true;
   readonly absent?: true;
   readonly exclusive?: Exclusion;
   readonly scope?: "subtree";

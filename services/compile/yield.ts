@@ -28,12 +28,14 @@ export interface Yield {
   readonly absent?: true;
   /** A `path` rule for a CLI device says it, so it also means the lines that were once stored at the path. */
   readonly isLinePath?: true;
-  /** With `absent`, on a list: the service's own entries may exist. */
+  /** With `absent`, on a list or a subtree: the service's own entries or nodes may exist. */
   readonly exclusive?: Exclusion;
   /** The target of a key that no rule states. The service owns it only if it has to create it. */
   readonly implied?: true | undefined;
   /** The least value that its resource needs. See `withSharedMinimums`. */
   readonly minimum?: Value;
+  /** A field needs the leaf, but gives no value for it. A native setting may. */
+  readonly chosen?: true;
   /** It is written, and the service gets no link to it. */
   readonly once?: true;
   /** With `once`: the previous document asked for it too, so only a repair writes it. */

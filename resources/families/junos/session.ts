@@ -62,7 +62,7 @@ export function setSession(
 function setBfd([own, ...above]: Hierarchy, isOn: boolean | undefined): void {
   const [bfd, inherited] = [own.for("bfd").at(BFD), nearest(above, BFD)];
   const keep = (node: ConfigNode): void => {
-    if (!node.isDefault) node.set("", node.value(""));
+    if (!node.isDefault) node.choose("", node.value(""));
     node.children().forEach(keep);
   };
   if (isOn === false && inherited !== undefined)
@@ -74,7 +74,7 @@ function setBfd([own, ...above]: Hierarchy, isOn: boolean | undefined): void {
       .children()
       .filter(({ name }) => name.endsWith("interval"));
     (intervals.length > 0 ? intervals : [bfd]).forEach(keep);
-  } else if (isOn && inherited === undefined) bfd.set("minimum-interval", 1000);
+  } else if (isOn && inherited === undefined) bfd.choose("minimum-interval", 1000);
 }
 
 export function levelName(level: ConfigNode): string {
@@ -139,10 +139,10 @@ export function setReflector([own, ...above]: Hierarchy, root: ConfigNode, spec:
     else own.refuse("InvalidArgument", field, `${levelName(inherited)} has a cluster ID; delete it there first`);
   }
   if (spec.routeReflectorClient !== true) return;
-  if (own.exists("cluster")) own.set("cluster", own.value("cluster"), field);
+  if (own.exists("cluster")) own.for(field).choose("cluster", own.value("cluster"));
   else if (inherited !== undefined) inherited.dependOn("cluster");
   else {
     const routerId = instanceLeaf(root, routingInstance(root, spec.vrf), ROUTER_ID).for(field);
-    own.set("cluster", routerId.require("a router ID").value(""), field);
+    own.for(field).choose("cluster", routerId.require("a router ID").value(""));
   }
 }

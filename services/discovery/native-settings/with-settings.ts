@@ -108,13 +108,18 @@ function isLasting({ absent, once }: Yield): boolean {
   return absent !== true && once !== true;
 }
 
+/** A mapping keeps the value of a leaf that it chooses, but no field shows it. */
+function isOfFields(each: Yield): boolean {
+  return isLasting(each) && each.chosen !== true;
+}
+
 /** For each document that has any: the values in its object that neither it needs, nor a document or service owns. */
 function unstatedValues(
   documents: readonly Document[],
   { readable, owners }: PortableObjects,
   { values, owned, withheld }: Survey,
 ): readonly Unstated[] {
-  const lasting = documents.flatMap(({ stated }) => stated.filter(isLasting));
+  const lasting = documents.flatMap(({ stated }) => stated.filter(isOfFields));
   const taken = pathsAndAncestors([...owned, ...lasting.filter(isWritten).map(({ text }) => text)]);
   const byOwner = new Map<PresentObject, string[]>();
   for (const path of values.keys()) {
@@ -128,7 +133,7 @@ function unstatedValues(
     const document = documentOf.get(id);
     const object = objectOf.get(id);
     if (document === undefined || object === undefined) return [];
-    const needed = new Set(document.stated.filter(isLasting).map(({ text }) => text));
+    const needed = new Set(document.stated.filter(isOfFields).map(({ text }) => text));
     const copied = new Set(object.copied);
     const open = paths.filter((path) => !needed.has(path) && !isWithin(path, copied));
     return open.length === 0 ? [] : { document, object, nodes, values: open };

@@ -36,7 +36,8 @@ export class NotationCandidates {
     const fresh = (this.#fresh.get(object) ?? []).filter(isWritten);
     if (fresh.length === 0) return { use: [], omit: [] };
     const omit = this.#added(fresh);
-    const differing = fresh.filter((each) => this.#differs(each)).map(({ text }) => text);
+    // Another value for a chosen leaf is a native setting.
+    const differing = fresh.filter((each) => each.chosen !== true && this.#differs(each)).map(({ text }) => text);
     const own = new Set(object.nodes.slice(0, 1));
     const isAffected = omit.length + differing.length > 0;
     // Another document may write the node of an object that is recorded elsewhere, such as the source of a Junos VTEP.

@@ -122,12 +122,14 @@ function collision(settings: readonly MappedSetting[], object: MappedObject, alo
     absent === true && exclusive === undefined && (stated.has(text) || lists.has(text));
   const remaining = object.yields.filter((each) => !replaced.has(each));
   if (remaining.some(isRuledOut)) return "the fields require it to be absent; change the spec, or delete this setting";
-  if (alone?.spec === undefined) return [...replaced].some(({ once }) => !once) ? "a field writes it" : undefined;
+  if (alone?.spec === undefined)
+    return [...replaced].some(({ once, chosen }) => !once && !chosen) ? "a field writes it" : undefined;
 
   const together = readAlone(object, [...remaining, ...items]);
   if (together?.spec === undefined)
     return `${object.kind} cannot read an object that has it (${together?.reason ?? "not found"}); use a Native resource`;
-  const without = replaced.size === 0 ? alone : readAlone(object, remaining);
+  const chosen = [...replaced].filter((each) => each.chosen);
+  const without = replaced.size === chosen.length ? alone : readAlone(object, [...remaining, ...chosen]);
   const field = [alone.spec, without?.spec]
     .flatMap((before) => changedFields(object.spec, before, together))
     .find((name) => !settings.every((each) => object.kept?.mayGive(each, name) === true));

@@ -1,35 +1,37 @@
-/** A value in `use` does not replace one that the device has. An edit of such a value must not pass for applied. */
+/**
+ * A mapping keeps the values that a device has, so a value in `use` replaces none. But a value that a file shows must be
+ * editable there: one that differs from the previous document's is written, unless a field decides it.
+ */
 import { isAtOrBelow } from "../../../model/path.ts";
 import { pathText } from "../../../model/tree.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
+import { isWritten } from "../../../resources/mapping/is-written.ts";
 import type { ConfigView, ResourceItem } from "../../../resources/mapping/mapping.ts";
 import { isSameSpec } from "../../../resources/mapping/whole-objects.ts";
-import type { MappedSetting } from "../native/map-settings.ts";
+import type { Yield } from "../../compile/yield.ts";
+import { commitFailures } from "../native/commit-failures.ts";
+import type { MappedObject, MappedSetting } from "../native/map-settings.ts";
 import type { PlacedSetting } from "../native/native-template.ts";
+import { readAlone } from "../native/read-alone.ts";
 import { fieldError } from "../resource-spec.ts";
 import type { MappedResource } from "../resource-yields.ts";
 
-/** Refuses a value that differs from the previous document's. Warns of one that is new to an existing object. */
-export function withUnusedValues(
+/** Also warns of a value that is new to the document, and that an existing object does not get. */
+export function withEditedValues(
   mapped: MappedResource,
   use: readonly MappedSetting<PlacedSetting>[],
-  view: ConfigView,
+  object: MappedObject,
 ): MappedResource {
-  const { edit, presentNodes } = mapped;
-  if (edit === undefined || presentNodes === undefined) return mapped;
-  const previous = edit.predecessors.flatMap((each) => each.use ?? []);
-  const errors = [...mapped.errors];
-  const warnings = [...edit.warnings];
+  if (mapped.presentNodes === undefined) return mapped;
+  const previous = mapped.edit?.predecessors.flatMap((each) => each.use ?? []) ?? [];
+  let result = mapped;
   for (const { setting, items } of use) {
     const earlier = previous.filter(({ family, path }) => family === setting.family && path === setting.path);
     if (earlier.some(({ value }) => isSameSpec(value, setting.value))) continue;
-    const leaf = items.find((item) => keepsOtherValue(item, mapped, view));
-    if (leaf === undefined) continue;
-    const message = `notation does not change the existing ${pathWords(leaf.text)}; first change it with tenure set`;
-    if (earlier.length === 0) warnings.push({ field: "", message });
-    else errors.push(fieldError("InvalidArgument", setting.field, setting.position, message));
+    for (const leaf of items.filter((item) => keepsOtherValue(item, mapped, object.config.desired)))
+      result = earlier.length === 0 ? withWarning(result, leaf) : withValue(result, leaf, setting, object);
   }
-  return { ...mapped, errors, edit: { ...edit, warnings } };
+  return result;
 }
 
 /** The device has the leaf with another value, which the put neither changes nor deletes. */
@@ -39,4 +41,42 @@ function keepsOtherValue(leaf: ResourceItem, { yields, edit }: MappedResource, v
   const deleted = [...yields.flatMap(({ text, absent }) => (absent === true ? text : [])), ...(edit?.drops ?? [])];
   if (deleted.some((path) => isAtOrBelow(leaf.text, path))) return false;
   return yields.every(({ text, value }) => text !== leaf.text || value === undefined || pathText(value) === present);
+}
+
+function withWarning(mapped: MappedResource, leaf: ResourceItem): MappedResource {
+  const { edit } = mapped;
+  const message = `notation does not change the existing ${pathWords(leaf.text)}; state it under native`;
+  return edit === undefined
+    ? mapped
+    : { ...mapped, edit: { ...edit, warnings: [...edit.warnings, { field: "", message }] } };
+}
+
+/** A leaf that the mapping does not own stays unowned, because the next put would not state it and so would delete it. */
+function withValue(
+  mapped: MappedResource,
+  leaf: ResourceItem,
+  setting: PlacedSetting,
+  object: MappedObject,
+): MappedResource {
+  const { path, text, schema, value } = leaf;
+  const own = mapped.yields.find((each) => each.text === text && isWritten(each) && each.once !== true);
+  const base = { service: mapped.service, relation: "owns", scope: undefined, onRemove: "delete" } as const;
+  const written: Yield = { ...(own ?? { ...base, path, text, schema, once: true }), value, writer: setting.position };
+  const yields = [...mapped.yields.filter((each) => each.text !== text), written];
+  const objection = objectionTo(written, { ...object, yields }, mapped.yields);
+  if (objection === undefined) return { ...mapped, yields };
+  return {
+    ...mapped,
+    errors: [...mapped.errors, fieldError("InvalidArgument", setting.field, setting.position, objection)],
+  };
+}
+
+/** `object` has the yields with the new value. */
+function objectionTo(written: Yield, object: MappedObject, before: readonly Yield[]): string | undefined {
+  const needed = before.find(({ text, minimum }) => text === written.text && minimum !== undefined)?.minimum;
+  if (needed !== undefined && written.value !== undefined && Number(pathText(written.value)) < Number(pathText(needed)))
+    return `the object needs at least ${pathText(needed)}`;
+  if (!isSameSpec(readAlone(object, before)?.spec, readAlone(object, object.yields)?.spec))
+    return `${pathWords(written.text)} follows a field; change that field in spec`;
+  return commitFailures(object, [written], object.config.desired)[0]?.message;
 }

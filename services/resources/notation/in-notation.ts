@@ -18,12 +18,12 @@ import { objectEntry } from "../native/object-entry.ts";
 import { readAlone } from "../native/read-alone.ts";
 import { fieldError } from "../resource-spec.ts";
 import { type MappedResource, keysAbove } from "../resource-yields.ts";
+import { withEditedValues } from "./edited-values.ts";
 import { type Views, inNewEntries, keepsTheRest } from "./new-entries.ts";
 import { type NotationNodes, NotationView } from "./notation-view.ts";
 import { omitNodes } from "./omit-nodes.ts";
 import { hasSameFields } from "./same-fields.ts";
 import { takesSparePort } from "./spare-port.ts";
-import { withUnusedValues } from "./unused-values.ts";
 
 type Mapper = (view: ConfigView) => MappedResource;
 
@@ -70,10 +70,10 @@ export function inNotation(map: Mapper, views: Views, target: CompileTarget): Ma
   const isNew = mapped.summary.origin === "created" || wasSpare;
   const all = { entry, use: use.flatMap(({ items }) => items), omit: omit.flatMap(({ items }) => items) };
   const nodes = isNew ? all : inNewEntries(all, yields, views);
-  if (nodes === undefined) return withUnusedValues(mapped, use, view);
+  if (nodes === undefined) return withEditedValues(mapped, use, object);
   const noted = withUsedNodes(map, { mapped, object, spec: alone?.spec }, nodes);
   const summary = { ...noted.mapped.summary, ...(wasSpare && { wasSpare }) };
-  return withUnusedValues({ ...withOmissions(noted, object, nodes), entry, summary }, use, view);
+  return withEditedValues({ ...withOmissions(noted, object, nodes), entry, summary }, use, object);
 }
 
 function isComplete({ errors, preconditions }: MappedResource): boolean {

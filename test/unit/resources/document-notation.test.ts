@@ -181,19 +181,41 @@ const bfdGroup = { name: "ce", peerAs: 65002, bfd: true };
 const withInterval = (interval: number) => noted("BGPGroup", bfdGroup, { use: { [INTERVAL]: interval } });
 
 test.for(["created", "adopted"])(
-  "an edit of a value without a field is refused, if the object was %s",
+  "an edit of a value without a field is written, if the object was %s",
   async (origin) => {
     const lab = await after(await importedLab("junos", [["BGP", { asn: 65001 }]]), withInterval(3000));
     if (origin === "adopted") lab.forgetServices();
     await lab.put([withInterval(3000)]);
     expect(lab.warnings).toEqual([]);
-    const refusals = await lab.refusals([withInterval(300)]);
-    expect(refusals.map(({ message }) => message).join()).toMatch(/does not change the existing .*tenure set/u);
-    lab.acceptDrift(await after(await importedLab("junos", [["BGP", { asn: 65001 }]]), withInterval(300)));
+    lab.repair = false;
+    await lab.put([withInterval(300)]);
+    expect(valuesIn(lab, "minimum-interval")).toEqual(["minimum-interval 300"]);
+    expect(lab.status("subject")).toBe("consistent");
+    lab.repair = true;
     await lab.put([withInterval(300)]);
     expect(valuesIn(lab, "minimum-interval")).toEqual(["minimum-interval 300"]);
   },
 );
+
+test("an edit of a value that follows a field is refused", async () => {
+  const spec = { ...vrf, importTarget: "65001:1", exportTarget: "65001:1" };
+  const lab = await after(empty, noted("VRF", spec, oneTarget));
+  const refusals = await lab.refusals([noted("VRF", spec, { use: { "vrf-target/community": "target:65001:9" } })]);
+  expect(refusals.map(({ message }) => message).join()).toMatch(/vrf-target community follows a field/u);
+});
+
+test("discovery writes a value without a field under native, where an edit changes it", async () => {
+  const router = await after(await importedLab("junos", [["BGP", { asn: 65001 }]]), withInterval(100));
+  router.forgetServices();
+  const { text, missing } = await expectRebuild(router);
+  expect(missing).toEqual([]);
+  expect(text).toContain(`native:\n  junos:\n    ${INTERVAL}: 100\n`);
+  expect(text).not.toContain("notation:");
+  await router.put(text);
+  router.repair = false;
+  await router.put(text.replace(": 100\n", ": 250\n"));
+  expect(valuesIn(router, "minimum-interval")).toEqual(["minimum-interval 250"]);
+});
 
 test("the first put warns of a value that an existing object does not get", async () => {
   const lab = await after(await importedLab("junos", [["BGP", { asn: 65001 }]]), withInterval(3000));
