@@ -43,7 +43,10 @@ export interface ServiceLink {
   readonly rest?: Value | undefined;
   /** Requires that nothing exists at or below the path. */
   readonly absent?: true | undefined;
-  /** With `absent`, on a list: the entries in which the service owns or depends on something may exist. */
+  /**
+   * With `absent`, on a list: the entries in which the service owns or depends on something may exist. On an entry or
+   * a container: the nodes that it owns or depends on may exist, at any depth.
+   */
   readonly exclusive?: Exclusion | undefined;
   readonly insert?: Placement | undefined;
   readonly scope: LinkScope;

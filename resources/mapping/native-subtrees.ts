@@ -13,6 +13,7 @@ import { patternSteps } from "../../model/paths/path-pattern.ts";
 import { type StatedNode, ownStated } from "./native-ownership.ts";
 
 export const nativeCapability: Capability<NativeSpec> = {
+  version: 2,
   read: () => [],
   ensure({ root, spec, exclusive }) {
     // The document is the configuration, so there is nothing to read back.
@@ -24,7 +25,7 @@ export const nativeCapability: Capability<NativeSpec> = {
       const { node, member } = locate(root.for(`${field}.path`), path, `${field}.path`);
       if (node === undefined) continue;
       roots.add(node.text);
-      if (exclusive === true && member === undefined) node.only();
+      if (exclusive === true && member === undefined) node.claimSubtree();
       collect(node, member === undefined ? value : [member], `${field}.value`, stated);
     }
     ownStated(stated, roots, exclusive === true);

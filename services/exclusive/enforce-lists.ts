@@ -1,7 +1,7 @@
 /** A put deletes the foreign entries of its exclusive lists, unless the same submission asks for them. */
 import { type Diagnostic, formatPlace } from "../../model/diagnostic.ts";
-import { type ExclusiveList, entryIn } from "../../model/exclusive-list.ts";
-import { isWithin } from "../../model/path.ts";
+import type { ExclusiveList } from "../../model/exclusive-list.ts";
+import { isWithin, subtreeRoots } from "../../model/path.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { ServiceLink } from "../desired-state.ts";
 import { deleteNodes } from "../ownership/draft/delete-nodes.ts";
@@ -69,7 +69,7 @@ function conflictsWith(
 ): readonly Diagnostic[] {
   const open = new Set(foreign);
   return (open.size === 0 ? [] : yields).flatMap((other): readonly Diagnostic[] => {
-    const entry = other.absent === true ? undefined : entryIn(claim.text, other.text);
+    const entry = other.absent === true ? undefined : subtreeRoots(other.text).find((root) => open.has(root));
     if (entry === undefined || !open.delete(entry)) return [];
     const places = [claim, other].map(({ writer }) => ({ kind: "source", position: writer }) as const);
     const [exclusive = "", using = ""] = places.map(formatPlace);
@@ -77,7 +77,7 @@ function conflictsWith(
       {
         code: "conflict",
         severity: "error",
-        message: `${draft.base.name} ${entry} is both present and absent in one submission: ${claim.service} allows only its own entries in the list (${exclusive}), ${other.service} requires it (${using})`,
+        message: `${draft.base.name} ${entry} is both present and absent in one submission: ${claim.service} allows only its own entries there (${exclusive}), ${other.service} requires it (${using})`,
         places,
         expected: "one of them",
         remedy: `add the entry to ${claim.service}, remove it from ${other.service}, or remove exclusive`,

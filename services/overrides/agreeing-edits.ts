@@ -10,6 +10,7 @@ import type { Value } from "../../model/value.ts";
 import type { FileEdit, FileEdits } from "../../plan/documents/file-edits.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { DeviceId, Inconsistency } from "../desired-state.ts";
+import { foreignNodes } from "../exclusive/foreign-entries.ts";
 import type { DeviceDraft } from "../ownership/draft/device-draft.ts";
 import type { PutInstance } from "../ownership/propose.ts";
 import { waitingDevices } from "../resources/conditions.ts";
@@ -140,7 +141,12 @@ function unmetPaths(draft: DeviceDraft, own: Yield, all: readonly Yield[]): read
   const { text: path, exclusive } = own;
   if (exclusive !== undefined) {
     const items = draft.startingWith(`${path}[`).flatMap((each) => draft.item(each)?.item ?? []);
-    return foreignEntries(items, { path, allowed: all.flatMap(({ text }) => entryIn(path, text) ?? []), ...exclusive });
+    const allowed = all.flatMap(({ text }) => entryIn(path, text) ?? []);
+    const stated = all.flatMap(({ text, absent }) => (absent ? [] : text));
+    return [
+      ...foreignEntries(items, { path, allowed, ...exclusive }),
+      ...foreignNodes(draft, { service: own.service, path }, stated),
+    ];
   }
   return unmetRequirement(draft, { ...own, path }) !== undefined ? [path] : [];
 }

@@ -1,7 +1,7 @@
 /** The desired state without one earlier change: a three-way merge that never overwrites anything newer. */
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import { type Item, itemsEqualButTypes } from "../../model/item.ts";
-import { isWithin, listPathText, parentPathText, subtreeRoots } from "../../model/path.ts";
+import { isWithin, listPathText, parentPathText, pathsAndAncestors, subtreeRoots } from "../../model/path.ts";
 import type { DesiredDevice, DesiredState, ServiceLink } from "../desired-state.ts";
 import { compactItems } from "../../codec/packed-items.ts";
 import { linksEqual } from "./draft/device-draft.ts";
@@ -85,7 +85,8 @@ function undoDevice(versions: Versions<DesiredDevice>, plan: string): UndoneDevi
     (link) => !linkVersions.after.has(linkText(link)) && !linkVersions.before.has(linkText(link)),
   );
   const restored = new Set([...items.undone].filter((path) => !removed.has(path)).flatMap(subtreeRoots));
-  const regrown = new Set([...items.undone].filter((path) => !now.items.has(path)).map(listPathText));
+  const returning = [...items.undone].filter((path) => !now.items.has(path));
+  const regrown = new Set([...returning.map(listPathText), ...pathsAndAncestors(returning.map(parentPathText))]);
   const needed = newerLinks.filter(({ path, value, absent, exclusive }) => {
     if (exclusive !== undefined) return regrown.has(path);
     return absent === true

@@ -200,7 +200,7 @@ export function distinctYields(yields: readonly Yield[]): Yield[] {
   const owned = new Set(yields.filter(({ relation, once }) => relation === "owns" && !once).map(({ text }) => text));
   const distinct = new Map<string, Yield>();
   for (const each of yields) {
-    if (each.relation === "depends" && owned.has(each.text)) continue;
+    if (each.relation === "depends" && each.exclusive === undefined && owned.has(each.text)) continue;
     const key = JSON.stringify([each.text, each.value, each.secretRef, each.absent, each.exclusive, each.once]);
     if (distinct.get(key)?.scope === undefined) distinct.set(key, each);
   }

@@ -117,6 +117,11 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     { kind: "accept", place: "e1 order", value: undefined, ...APPROVED },
     put("file", NATIVE, NONE),
   ],
+  "a foreign entry makes an exclusive Native resource inconsistent, outlives a put, and is deleted by a repair": [
+    { kind: "edit", place: "e1 rule.w", value: "3", ...APPROVED },
+    put("directory", NATIVE, NONE),
+    put("file", NATIVE, NONE),
+  ],
   "a CLI device receives the listed commands when sibling blocks have equal lines": [
     put("file", "s5", { kind: "fields", fields: { values: { a: "1" } } }),
   ],

@@ -59,10 +59,3 @@ export function hasWholeLists(nodes: Table<string>): boolean {
   );
   return unlisted(nodes).length === 0 && listed.every((place) => place in nodes);
 }
-
-/** Whether a node is as a service states it. Other entries may be between those of its list. */
-export function meets(nodes: Table<string>, place: Place, stated: string): boolean {
-  if (!isOrder(place)) return nodes[place] === stated;
-  const own = keysOn(deviceOf(place), nodes).filter((key) => stated.includes(key));
-  return own.join("") === stated;
-}

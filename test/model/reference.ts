@@ -1,5 +1,5 @@
 /** The reference model of desired state: what each request makes of it, as the manual says. It imports nothing of the product. */
-import { isOrder, meets, unlisted, withNode } from "./ordered-list.ts";
+import { isOrder, unlisted, withNode } from "./ordered-list.ts";
 import { type Place, type Table, deviceOf, differing, nodeOf, same, taking } from "./tables.ts";
 
 /** This device is managed over its command line. */
@@ -110,11 +110,11 @@ export function owners({ services }: Desired, place: Place): string[] {
     .sort();
 }
 
-/** The nodes that make a service inconsistent. */
+/** The nodes that make a service inconsistent. The list is exclusive, so a foreign entry overrides its order. */
 export function overrides({ services, nodes }: Desired, name: string): Place[] {
   const { output } = services[name]!;
   return Object.keys(output)
-    .filter((place) => !meets(nodes, place, output[place]!))
+    .filter((place) => nodes[place] !== output[place])
     .sort();
 }
 

@@ -121,3 +121,54 @@ test("a term to which a resource added stays deleted when the resource is edited
   await put("rs");
   expect(orderOn(device)).toBe("prs");
 });
+
+const BLOCK = `set policy-options policy-statement mark term block then reject
+insert policy-options policy-statement mark term block before term a
+`;
+
+async function adoptedPolicy() {
+  const { site, device, cli } = await junosSite();
+  const put = `service put ${site.folder}/found`;
+  await cli.ok(`discover r1 --out ${site.folder}/found`);
+  await cli.apply(`${put} --adopt`);
+  const [{ name }] = await cli.plan("service list");
+  const status = async () => (await site.service(name)).status;
+  return { device, cli, put, name, status, file: `${site.folder}/found/devices/r1.yaml` };
+}
+
+test("a term that is pasted into an exclusive subtree breaks its service, until a repair deletes it", async () => {
+  const { device, cli, put, name, status } = await adoptedPolicy();
+  const before = device.configXml("running");
+  const review = await cli.ok("load r1 @", BLOCK);
+  expect(review).toContain(`breaks service ${name}`);
+  expect(review).toMatch(/spec\.subtrees\[0\]\.value\.term/u);
+  await cli.apply("load r1 @", BLOCK);
+  expect(await status()).toMatchObject({ because: [{ path: expect.stringMatching(/term\[name='block'\]$/u) }] });
+  expect(await cli.ok(put)).toMatch(/Not corrected[^]*term block is configured/u);
+  await cli.apply(`${put} --repair ${name}`);
+  expect(device.configXml("running")).toBe(before);
+  expect(await status()).toEqual({ kind: "consistent" });
+});
+
+test("an accepted setting in a stated term outlives an edit of the file, and ends as an override once the file has it", async () => {
+  const { device, cli, put, status, file } = await adoptedPolicy();
+  device.edit(CONFIG.replace("<tag>3</tag>", "<protocol>static</protocol>"));
+  await cli.apply("plan create --device r1 --direction accept");
+  expect(await status()).toMatchObject({ because: [{ path: expect.stringContaining("protocol") }] });
+  writeFileSync(file, readFileSync(file, "utf8").replace("777", "888"));
+  await cli.apply(put);
+  expect(device.configXml("running")).toMatch(/static[^]*888/u);
+  expect(await status()).toMatchObject({ kind: "inconsistent" });
+  writeFileSync(file, readFileSync(file, "utf8").replace("from: { ", "from: { protocol: [static], "));
+  expect(await cli.apply(put)).toMatch(/^applied/u);
+  expect(await status()).toEqual({ kind: "consistent" });
+});
+
+test("a document that adds to the exclusive subtree of another in the same put is refused", async () => {
+  const { cli } = await junosSite();
+  const path = "/configuration/policy-options/policy-statement[name=new]";
+  const whole = `${native("first", [{ path, value: { term: [{ name: "p", then: { accept: true } }] } }])}exclusive: true\n`;
+  const { code, text } = await cli.tenure("service put @", `${whole}---\n${native("second", accepting("q"))}`);
+  expect(code).toBe(1);
+  expect(text).toContain("first allows only its own entries");
+});

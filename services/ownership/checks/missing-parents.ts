@@ -28,7 +28,10 @@ export function missingParents(
     yields
       .filter(
         (each) =>
-          each.relation === "depends" && !draft.base.items.has(each.text) && standsByDependants(draft, each.text),
+          each.relation === "depends" &&
+          each.exclusive === undefined &&
+          !draft.base.items.has(each.text) &&
+          standsByDependants(draft, each.text),
       )
       .flatMap((depends): readonly Diagnostic[] => {
         const within = yields.find(

@@ -15,7 +15,7 @@ export function structuralOverrides(draft: DeviceDraft, explained: readonly Expl
   if (explained.length === 0) return [];
   const unmet = [...draft.links()]
     .flatMap((link) => requirementsOf(draft, link))
-    .filter((link) => unmetRequirement(draft, link) !== undefined);
+    .filter((link) => unmetRequirement(draft, link) !== undefined && !isAlsoRuledOut(draft, link));
   if (unmet.length === 0) return [];
   const before = new DeviceDraft(draft.base, draft.schema);
   const writerOf = writers(draft, explained);
@@ -37,6 +37,13 @@ export function structuralOverrides(draft: DeviceDraft, explained: readonly Expl
       },
     ];
   });
+}
+
+/** A put that deletes a foreign node of an exclusive subtree also links to that node's absence. One override is enough. */
+function isAlsoRuledOut(draft: DeviceDraft, { service, path, exclusive }: ServiceLink): boolean {
+  return (
+    exclusive !== undefined && draft.linksAt(path).some((link) => link.service === service && link.absent === true)
+  );
 }
 
 function writers(draft: DeviceDraft, explained: readonly Explanation[]): (link: ServiceLink) => string | undefined {

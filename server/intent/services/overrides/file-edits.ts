@@ -3,10 +3,11 @@ import { parse } from "yaml";
 import { digestOf } from "../../../../graph/canonical-json.ts";
 import { isAtOrBelow } from "../../../../model/path.ts";
 import type { FileEdits } from "../../../../plan/documents/file-edits.ts";
+import { NATIVE } from "../../../../resources/kinds/native.ts";
 import type { CompileOptions, PreparedInstance } from "../../../../services/compile/prepare-instances.ts";
 import { compileSubmission, prepareSubmission } from "../../../../services/compile/submission-stages.ts";
 import type { SecretKeeper } from "../../../../services/compile/secret-values.ts";
-import type { DesiredDevice, DeviceWrites, Inconsistency, ServiceState } from "../../../../services/desired-state.ts";
+import type { DesiredDevice, DeviceWrites, ServiceState } from "../../../../services/desired-state.ts";
 import { resourceSource } from "../../../../services/discovery/discover-device.ts";
 import { entriesOf } from "../../../../services/discovery/document-text.ts";
 import { readObjects, resourceCandidate } from "../../../../services/discovery/resource-candidates.ts";
@@ -15,7 +16,8 @@ import { submittedTargets } from "../../../../services/inputs/instance-targets.t
 import type { PresentInputs } from "../../../../services/inputs/outdated.ts";
 import { isResource } from "../../../../services/inputs/stored-text.ts";
 import { documentsOf } from "../../../../services/instance-details.ts";
-import { agreeingEdits } from "../../../../services/overrides/agreeing-edits.ts";
+import { type EditSearch, agreeingEdits } from "../../../../services/overrides/agreeing-edits.ts";
+import { presentNativeSpecs } from "../../../../services/overrides/native-specs.ts";
 import { overridesOf } from "../../../../services/overrides/overrides.ts";
 import { draftsOf } from "../../../../services/ownership/draft/device-draft.ts";
 import { Allocator } from "../../../../services/pools/allocator.ts";
@@ -88,7 +90,7 @@ async function searchEdits(
   return agreeingEdits({
     ...{ text, overrides, maxTrials },
     ...(isResource(service)
-      ? { readSpecs: [...devices.values()].flatMap((each) => readSpecs(service, each, overrides, options)) }
+      ? { readSpecs: [...devices.values()].flatMap((each) => readSpecs(service, each, { text, overrides }, options)) }
       : { readSpecs: [], parameters: Object.fromEntries([...unset, ...entriesOf(original.parameters ?? {})]) }),
     drafts: draftsOf(state, schemas),
     hidden: await (await hiddenParameters(context))(documentsOf(service), service.targets),
@@ -135,7 +137,7 @@ function withWrites(device: DesiredDevice, all: readonly DeviceWrites[]): Desire
 function readSpecs(
   { definition }: ServiceState,
   desired: DesiredDevice,
-  overrides: readonly Inconsistency[],
+  { text, overrides }: Pick<EditSearch, "text" | "overrides">,
   options: CompileOptions,
 ): readonly unknown[] {
   const paths = overrides.flatMap(({ device, path }) => (device === desired.device ? path : []));
@@ -143,7 +145,8 @@ function readSpecs(
   if (target === undefined) return [];
   const { schema } = target;
   const source = resourceSource(target, { schema, desired: new SubmissionView(schema, desired) }, options);
-  return (source === undefined ? [] : readObjects(definition.name, source).objects)
-    .filter(({ nodes }) => nodes.some((node) => paths.some((path) => isAtOrBelow(path, node))))
+  if (definition.name === NATIVE) return presentNativeSpecs(text, source.config, target.isSecret);
+  return readObjects(definition.name, source)
+    .objects.filter(({ nodes }) => nodes.some((node) => paths.some((path) => isAtOrBelow(path, node))))
     .map((each) => (parse(resourceCandidate(each).body) as { readonly spec: unknown }).spec);
 }
