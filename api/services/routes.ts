@@ -5,7 +5,7 @@ import { getPool, listPools } from "../../server/intent/pools/pool-views.ts";
 import type { RequestContext } from "../../server/inventory/request-context.ts";
 import { coverage } from "../../server/intent/services/coverage.ts";
 import { getDefinition, listDefinitions } from "../../server/intent/services/definitions.ts";
-import { discoverer } from "../../server/intent/services/discovery.ts";
+import { deviceDiscovery } from "../../server/intent/services/discovery.ts";
 import { exportServices } from "../../server/intent/services/lifecycle/export-services.ts";
 import { refreshServices, upgradeServices } from "../../server/operations/services/refresh-requests.ts";
 import { nodeGroups, selectNodes } from "../../server/intent/services/node-groups.ts";
@@ -53,8 +53,7 @@ export function addServiceRoutes(app: FastifyInstance, context: RequestContext):
   route(app, "POST /v1/service-exports", ({ body }) => exportServices(context, body.services));
   route(app, "GET /v1/coverage", ({ query }) => coverage(store, query));
 
-  const discover = discoverer(context);
-  route(app, "GET /v1/devices/:device/discovery", ({ params, query }) => discover(params.device, query));
+  route(app, "GET /v1/devices/:device/discovery", ({ params, query }) => deviceDiscovery(context, params.device, query));
 
   route(app, "GET /v1/pools", ({ query }) => listPools(context, query));
   route(app, "GET /v1/pools/:pool", ({ params, query }) => getPool(context, params.pool, query));

@@ -17,12 +17,12 @@ import { omittedNodes, suppliedNodes } from "./omitted-nodes.ts";
 import type { OtherServices } from "./other-services.ts";
 import { type Proof, prove } from "./prove.ts";
 import type { ResourceSource } from "./resource-candidates.ts";
-import { startingItems, shareOf } from "./share.ts";
+import { type StartOptions, shareOf, startOf } from "./share.ts";
 import { surveyDevice } from "./survey.ts";
 import { type TenantFinder, findTenants } from "./tenants/find-tenants.ts";
 import type { DiscoveryTarget, ProofOptions } from "./trials.ts";
 
-export interface DiscoveryOptions extends ProofOptions {
+export interface DiscoveryOptions extends StartOptions {
   /** Default: all. With a definition, its instances are found instead. */
   readonly kinds?: readonly string[] | undefined;
   readonly fleetBridges?: FleetBridges | undefined;
@@ -61,11 +61,10 @@ export async function discoverDevice(target: DiscoveryTarget, options: Discovery
   const found = await discoverResources(survey, kinds, options);
   const { objects, unreadFields } = found;
   const whole = withoutLeaks(found, redact);
-  const onEmptyDevice =
-    kinds === undefined ? await rebuildLeniently(whole.proved, startingItems(survey), target, options) : undefined;
+  const start = kinds === undefined ? await startOf(survey, options) : undefined;
+  const onEmptyDevice = start && (await rebuildLeniently(whole.proved, start, target, options));
   const proof = { ...whole, proved: onEmptyDevice?.proved ?? whole.proved };
-  const supplied =
-    onEmptyDevice === undefined ? [] : suppliedNodes(desired, onEmptyDevice.rebuilt.items, startingItems(survey));
+  const supplied = start && onEmptyDevice ? suppliedNodes(desired, onEmptyDevice.rebuilt.items, start.items) : [];
   const stated = [...proof.proved.flatMap((each) => each.stated.map(({ text }) => text)), ...found.noted, ...supplied];
   const subtrees = objects.flatMap(({ nodes }) => nodes.map(({ text }) => text));
   const findings = await compared({

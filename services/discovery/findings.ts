@@ -112,7 +112,7 @@ export interface RestNode {
   readonly message?: string | undefined;
 }
 
-/** Each of the device's `values` is in the files, owned by an existing service, or in the rest. */
+/** An empty device gets each of the device's `values` from the files or from an existing service, or it is in the rest. */
 export interface Share {
   readonly values: number;
   readonly inFiles: number;

@@ -2,7 +2,7 @@
 import { pathText } from "../../model/tree.ts";
 import type { DesiredDevice } from "../desired-state.ts";
 import { itemValue } from "../ownership/draft/assert-yields.ts";
-import type { Findings, Skipped } from "./findings.ts";
+import type { Findings, Share, Skipped } from "./findings.ts";
 import type { Proof } from "./prove.ts";
 
 export type Redactor = (text: string) => string;
@@ -33,8 +33,8 @@ export function withoutLeaks({ proved, skipped }: Proof, redact: Redactor): Proo
   };
 }
 
-export function redacted(findings: Findings, redact: Redactor): Findings {
+export function redacted<Found extends Findings | Share>(findings: Found, redact: Redactor): Found {
   const text = JSON.stringify(findings);
   if (redact(text) === text) return findings;
-  return JSON.parse(text, (_, value: unknown) => (typeof value === "string" ? redact(value) : value)) as Findings;
+  return JSON.parse(text, (_, value: unknown) => (typeof value === "string" ? redact(value) : value)) as Found;
 }

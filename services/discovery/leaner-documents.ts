@@ -6,8 +6,7 @@
  */
 import { objectId } from "./native-settings/setting-owners.ts";
 import { type Proof, prove } from "./prove.ts";
-import { type Rebuilt, rebuild } from "./rebuild.ts";
-import type { DesiredDevice } from "../desired-state.ts";
+import { type Rebuilt, type Start, rebuild } from "./rebuild.ts";
 import type { Candidate, DiscoveryTarget, ProofOptions } from "./trials.ts";
 
 type Documents = Proof["proved"];
@@ -19,10 +18,9 @@ export interface RebuiltDocuments {
   readonly rebuilt: Rebuilt;
 }
 
-/** `start` is what the empty device has before. */
 export async function rebuildLeniently(
   documents: Documents,
-  start: DesiredDevice["items"],
+  start: Start,
   target: DiscoveryTarget,
   options: ProofOptions,
 ): Promise<RebuiltDocuments> {

@@ -5,13 +5,13 @@
 import { counted } from "../../plan/text/value-text.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { Proposal, PutInstance } from "../ownership/propose.ts";
-import { DesiredChange } from "../ownership/unsent-nodes.ts";
 import type { CompiledPut } from "../put/compile-changes.ts";
 import { proposePut } from "../put/put.ts";
 import { waitingConditions } from "../resources/conditions.ts";
 import { differencesByService } from "./differences.ts";
 import { type Objection, type Skipped, defect } from "./findings.ts";
 import { Owners } from "./owners.ts";
+import { unsentObjections } from "./put-checks.ts";
 import {
   type Candidate,
   type DiscoveryTarget,
@@ -22,6 +22,7 @@ import {
   objectionOf,
   objectionsOf,
   readTrials,
+  trialName,
 } from "./trials.ts";
 
 export interface Proof {
@@ -58,9 +59,7 @@ class Prover {
     const taken = new Set(this.#target.desired.links.map(({ service }) => service));
     for (const [index, candidate] of candidates.entries()) {
       await this.#options.breathe();
-      let name = `discovered-${String(index)}`;
-      while (taken.has(name)) name += "x";
-      trials.push(...this.#read(candidate, name));
+      trials.push(...this.#read(candidate, trialName(index, taken)));
     }
     const proved = (await this.#passing(trials)).map(({ name, candidate }) => ({
       ...candidate,
@@ -158,25 +157,7 @@ class Prover {
       const message = `would change ${counted(all.length, "data node")}`;
       objections.set(service, { reason: "differs", message, differences: all.slice(0, SHOWN_DIFFERENCES) });
     }
-    return objections.size > 0 ? objections : this.#unsent(puts, proposal);
-  }
-
-  /** A put is refused if it states a node that the device would not get, even an unchanged one. */
-  #unsent(puts: readonly PutInstance[], { body, wishes }: Proposal): Objections {
-    const { id, desired: before, schema, policy, quirks = { reserved: [] } } = this.#target;
-    const objections = new Map<string, Objection>();
-    for (const writes of body.devices) {
-      const change = new DesiredChange({ before, writes, schema, policy, quirks });
-      const all = change.refusals(wishes.flatMap(({ put }) => put));
-      if (all.length === 0) continue;
-      objections.set("", objectionOf("refused", all));
-      for (const { name, yields } of puts) {
-        const owned = (yields.get(id) ?? []).filter(({ relation }) => relation === "owns");
-        const errors = change.refusals(owned.flatMap(({ text }) => before.items.get(text)?.item ?? []));
-        if (errors.length > 0) objections.set(name, objectionOf("refused", errors));
-      }
-    }
-    return objections;
+    return objections.size > 0 ? objections : unsentObjections(puts, proposal, this.#target);
   }
 
   /** The trial of its fallback, if another body could pass. */

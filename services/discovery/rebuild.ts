@@ -1,5 +1,4 @@
 /** Puts discovered documents on an empty device, in memory. */
-import { type Result, mapOk, ok } from "../../model/diagnostic.ts";
 import type { Item } from "../../model/item.ts";
 import type { Yield } from "../compile/yield.ts";
 import { type DesiredDevice, itemsAfter } from "../desired-state.ts";
@@ -7,6 +6,7 @@ import type { CompiledPut } from "../put/compile-changes.ts";
 import { proposePut } from "../put/put.ts";
 import { waitingConditions } from "../resources/conditions.ts";
 import { defect } from "./findings.ts";
+import { misfitObjections, unsentObjections } from "./put-checks.ts";
 import {
   type Candidate,
   type DiscoveryTarget,
@@ -16,29 +16,68 @@ import {
   compileTrials,
   objectionsOf,
   readTrials,
+  trialName,
 } from "./trials.ts";
+
+/** What the empty device has or gets besides the discovered documents. */
+export interface Start {
+  readonly items: DesiredDevice["items"];
+  /** The documents of existing services. */
+  readonly stored: readonly Trial[];
+}
 
 export interface Rebuilt {
   readonly items: readonly Item[];
   /** The documents that are refused or wait, each with the reason. */
   readonly failures: ReadonlyMap<Candidate, string>;
+  /** By the name of each service in `Start.stored`. */
+  readonly stored: ReadonlyMap<string, StoredOutput>;
 }
+
+export interface StoredOutput {
+  readonly yields: readonly Yield[];
+  readonly failure: string | undefined;
+}
+
+/** The result of one attempt, or the documents to drop before the next. */
+type Attempt<T> = { readonly result: T } | { readonly objections: Objections };
 
 /** A whole member of a flow map or a block. */
 const EXISTING_SECRET = /(?<=\{ |^ +)secretRef: existing(?= \}|$)/gmu;
 
-/** `start` is what the device has before. */
 export async function rebuild(
   candidates: readonly Candidate[],
-  start: DesiredDevice["items"],
+  start: Start,
   target: DiscoveryTarget,
   options: ProofOptions,
 ): Promise<Rebuilt> {
-  const blank = withItems(target, start);
-  const { result, failures } = await withoutRefused(candidates, blank, options, async (compiled) =>
-    mapOk(await proposePut(compiled), ({ proposal }) => proposal.body.devices[0]),
+  const blank = withItems(target, start.items);
+  const taken = new Set(start.stored.map(({ name }) => name));
+  const trials = [...start.stored, ...(await withNewSecrets(candidates, taken, blank, options))];
+  const { result, failures } = await withoutRefused(trials, blank, options, (compiled, open) =>
+    checkedPut(compiled, open, blank),
   );
-  return { items: itemsAfter(blank.desired, result), failures };
+  const yields = new Map(result?.outputs.map((put) => [put.name, put.yields.get(target.id)]));
+  const stored = start.stored.map(
+    ({ name, candidate }) => [name, { yields: yields.get(name) ?? [], failure: failures.get(candidate) }] as const,
+  );
+  return { items: result?.items ?? itemsAfter(blank.desired, undefined), failures, stored: new Map(stored) };
+}
+
+/** Everything that can refuse a put before a device is read. */
+async function checkedPut(
+  compiled: CompiledPut,
+  trials: readonly Trial[],
+  blank: DiscoveryTarget,
+): Promise<Attempt<Pick<Rebuilt, "items"> & Pick<CompiledPut, "outputs">>> {
+  const { outputs } = compiled;
+  const proposed = await proposePut(compiled);
+  if (proposed.kind === "error") return { objections: objectionsOf(proposed.diagnostics, trials) };
+  const { proposal } = proposed.value;
+  const items = itemsAfter(blank.desired, proposal.body.devices[0]);
+  const misfits = misfitObjections(outputs, items, blank);
+  const objections = misfits.size > 0 ? misfits : unsentObjections(outputs, proposal, blank);
+  return objections.size > 0 ? { objections } : { result: { items, outputs } };
 }
 
 export interface Output {
@@ -54,12 +93,13 @@ export async function outputsOf(
   target: DiscoveryTarget,
   options: ProofOptions,
 ): Promise<readonly Output[]> {
-  const { result = [] } = await withoutRefused([...writers, ...others], target, options, ({ outputs }) =>
-    Promise.resolve(ok(outputs)),
+  const trials = await withNewSecrets([...writers, ...others], new Set(), target, options);
+  const { result = [] } = await withoutRefused(trials, target, options, ({ outputs }) =>
+    Promise.resolve({ result: outputs }),
   );
   const byService = new Map(result.map((put) => [put.name, put]));
   return writers.map((_, index) => {
-    const put = byService.get(serviceName(index));
+    const put = byService.get(trialName(index));
     const edits = put?.edits?.get(target.id) ?? [];
     return { yields: put?.yields.get(target.id) ?? [], omitted: edits.flatMap(({ omitted = [] }) => omitted) };
   });
@@ -70,19 +110,15 @@ export function withItems(target: DiscoveryTarget, items: DesiredDevice["items"]
   return { ...target, desired: { ...target.desired, items, links: [] }, services: [] };
 }
 
-function serviceName(index: number): string {
-  return `discovered-${String(index)}`;
-}
-
 /** Compiles the documents and calls `finish`. Drops those that either step refuses, and tries the others again. */
 async function withoutRefused<T>(
-  candidates: readonly Candidate[],
+  trials: readonly Trial[],
   blank: DiscoveryTarget,
   options: ProofOptions,
-  finish: (compiled: CompiledPut) => Promise<Result<T>>,
+  finish: (compiled: CompiledPut, open: readonly Trial[]) => Promise<Attempt<T>>,
 ): Promise<{ readonly result?: T; readonly failures: Rebuilt["failures"] }> {
   const failures = new Map<Candidate, string>();
-  let open = await withNewSecrets(candidates, blank, options);
+  let open = trials;
   const fail = (objections: Objections): void => {
     const isTraced = open.some(({ name }) => objections.has(name));
     for (const { name, candidate } of open) {
@@ -94,10 +130,13 @@ async function withoutRefused<T>(
   while (open.length > 0) {
     try {
       const compiled = await compileTrials(open, blank, options);
-      const finished = compiled.kind === "ok" ? await finish(compiled.value) : compiled;
-      if (compiled.kind === "ok" && finished.kind === "ok")
-        return { result: finished.value, failures: new Map([...failures, ...waiting(compiled.value, open)]) };
-      fail(objectionsOf(finished.kind === "error" ? finished.diagnostics : [], open));
+      if (compiled.kind === "error") {
+        fail(objectionsOf(compiled.diagnostics, open));
+        continue;
+      }
+      const attempt = await finish(compiled.value, open);
+      if ("result" in attempt) return { ...attempt, failures: new Map([...failures, ...waiting(compiled.value, open)]) };
+      fail(attempt.objections);
     } catch (error) {
       fail(new Map([["", defect(error)]]));
     }
@@ -108,6 +147,7 @@ async function withoutRefused<T>(
 /** An empty device has no secret to keep, so each gets a reference, which is never resolved. */
 async function withNewSecrets(
   candidates: readonly Candidate[],
+  taken: ReadonlySet<string>,
   target: DiscoveryTarget,
   options: ProofOptions,
 ): Promise<readonly Trial[]> {
@@ -115,7 +155,7 @@ async function withNewSecrets(
   for (const [index, candidate] of candidates.entries()) {
     await options.breathe();
     const body = candidate.body.replace(EXISTING_SECRET, 'secretRef: "env:SECRET"');
-    const read = readTrials({ ...candidate, body }, serviceName(index), target, options);
+    const read = readTrials({ ...candidate, body }, trialName(index, taken), target, options);
     if (read.kind === "ok") trials.push(...read.value.map((trial) => ({ ...trial, candidate })));
   }
   return trials;

@@ -3,41 +3,68 @@ import { IDENTITY } from "../../codec/cli/pattern.ts";
 import type { Item } from "../../model/item.ts";
 import { isWithin, listPathText, parentPathText, pathsAndAncestors } from "../../model/path.ts";
 import { isWritten } from "../../resources/mapping/is-written.ts";
-import type { DesiredDevice } from "../desired-state.ts";
+import type { DesiredDevice, ServiceLink } from "../desired-state.ts";
 import { itemValue } from "../ownership/draft/assert-yields.ts";
+import { optionalValuesEqual } from "../ownership/draft/device-draft.ts";
 import { configValues, hasDefaultValue } from "./config-values.ts";
 import { type RestNode, type RestReason, type Share, subjectText } from "./findings.ts";
 import type { Proof } from "./prove.ts";
-import type { Rebuilt } from "./rebuild.ts";
+import type { Rebuilt, Start } from "./rebuild.ts";
 import type { PresentObject } from "./resource-candidates.ts";
 import { pathsDownTo } from "./rest-areas.ts";
 import { type MissingValue, restNodes } from "./rest-nodes.ts";
-import type { Survey } from "./survey.ts";
+import type { StoredDocuments } from "./stored-documents.ts";
+import type { ValueSurvey } from "./survey.ts";
+import type { ProofOptions } from "./trials.ts";
 
 export interface Documents extends Proof {
   /** With or without a document. */
   readonly objects: readonly PresentObject[];
   /** Those of `proved` that no file gets, although no service is known to state the same values. */
   readonly displaced: Proof["proved"];
+  /** The existing services whose values count as `inFiles`. Default: none. */
+  readonly isInFiles?: (service: string) => boolean;
 }
 
-/** The configuration on which the documents are put: the nodes of the existing services, and lines such as `version`. */
-export function startingItems({ target, owned, withheld }: Survey): DesiredDevice["items"] {
-  const serviceNodes = pathsAndAncestors([...owned]);
+export interface StartOptions extends ProofOptions {
+  /** Without them, no existing service can be put. */
+  readonly stored?: StoredDocuments | undefined;
+}
+
+/**
+ * The documents of the existing services are put too, because an adopted resource only depends on many nodes that it
+ * would create. The empty device starts with lines such as `version`, and with the nodes of any service that cannot be put.
+ */
+export async function startOf(survey: ValueSurvey, options: StartOptions): Promise<Start> {
+  const { target, heldBy, withheld } = survey;
+  const { items, links } = target.desired;
+  const stored = (await options.stored?.trialsOn(target, options)) ?? [];
+  const names = new Set(stored.map(({ name }) => name));
+  const kept = links.filter((link) => !names.has(link.service) && hasItsValue(link, items));
+  const serviceNodes = pathsAndAncestors([...heldBy(kept)]);
   const isBuiltIn = (path: string): boolean => parentPathText(path) === "/" && withheld(path)?.reason === "reserved";
-  return new Map([...target.desired.items].filter(([path]) => serviceNodes.has(path) || isBuiltIn(path)));
+  return { stored, items: new Map([...items].filter(([path]) => serviceNodes.has(path) || isBuiltIn(path))) };
 }
 
-export function shareOf(documents: Documents, rebuilt: Rebuilt, survey: Survey): Share {
-  const { target, owned, withheld, schemaOf } = survey;
+/** False if the node was overridden or deleted. */
+function hasItsValue({ path, value }: ServiceLink, items: DesiredDevice["items"]): boolean {
+  const item = items.get(path)?.item;
+  return item !== undefined && (value === undefined || optionalValuesEqual(value, itemValue(item)));
+}
+
+export function shareOf(documents: Documents, rebuilt: Rebuilt, survey: ValueSurvey): Share {
+  const { target, withheld, schemaOf } = survey;
+  const { isInFiles = () => false } = documents;
   const rebuiltItems = new Map(rebuilt.items.map((item) => [item.path, item]));
 
   const values = [...survey.values.values()].filter(({ path }) => withheld(path)?.reason !== "reserved");
-  const unowned = values.filter(({ path }) => !owned.has(path));
   const unwritten = unwrittenNodes(documents);
-  const missing = new Set(
-    unowned.filter((item) => unwritten.has(item.path) || !isSame(item, rebuiltItems.get(item.path))),
-  );
+  const secrets = referencedSecrets(rebuilt, target.desired);
+  const isRebuilt = (item: Item): boolean => isSame(item, rebuiltItems.get(item.path)) || isWithin(item.path, secrets);
+  const missing = new Set(values.filter((item) => unwritten.has(item.path) || !isRebuilt(item)));
+  const ofFiles = nodesOfServices(isInFiles, rebuilt, target.desired);
+  const ofOthers = nodesOfServices((service) => !isInFiles(service), rebuilt, target.desired);
+  const owned = values.filter((item) => !missing.has(item) && ofOthers.has(item.path) && !ofFiles.has(item.path));
   const held = pathsAndAncestors(values.flatMap((item) => (missing.has(item) ? [] : item.path)));
   const rest = restNodes([...missing].map(causeFinder({ documents, survey, rebuilt, rebuiltItems, unwritten })), held);
   const named = new Set(rest.map(({ path }) => path));
@@ -50,11 +77,31 @@ export function shareOf(documents: Documents, rebuilt: Rebuilt, survey: Survey):
     .map(({ path }) => path);
   return {
     values: values.length + unread.length,
-    inFiles: unowned.length - missing.size,
-    owned: values.length - unowned.length,
+    inFiles: values.length - owned.length - missing.size,
+    owned: owned.length,
     rest: [...rest, ...unread.map((path): RestNode => ({ path, reason: "unmanaged", values: 1 }))],
     added,
   };
+}
+
+/** The nodes that these services own on the device, or write on the empty one. */
+function nodesOfServices(
+  isWanted: (service: string) => boolean,
+  { stored }: Rebuilt,
+  { links }: DesiredDevice,
+): ReadonlySet<string> {
+  const owned = links.filter((link) => isWanted(link.service) && isWritten(link));
+  const written = [...stored].flatMap(([service, { yields }]) => (isWanted(service) ? yields.filter(isWritten) : []));
+  return pathsAndAncestors([...owned.map(({ path }) => path), ...written.map(({ text }) => text)]);
+}
+
+/** The secrets that services give by a reference other than `existing`. For a CLI line, that is its whole entry. */
+function referencedSecrets({ stored }: Rebuilt, { items, links }: DesiredDevice): ReadonlySet<string> {
+  const paths = links
+    .filter((link) => link.value?.kind === "sealed" && isWritten(link) && hasItsValue(link, items))
+    .filter(({ service }) => stored.get(service)?.failure === undefined)
+    .map(({ path }) => path);
+  return new Set(paths.map((path) => (withoutIdentity(path) === path ? path : parentPathText(path))));
 }
 
 /** The key that stands for the secret of a CLI line. The rebuild has other secrets, so its lines have other keys. */
@@ -76,7 +123,7 @@ function unwrittenNodes({ proved, displaced }: Documents): ReadonlySet<string> {
   return nodes;
 }
 
-/** No secret is in a file, so none is the same. */
+/** No secret is resolved, so none is the same. */
 function isSame(item: Item, rebuilt: Item | undefined): boolean {
   if (rebuilt === undefined) return false;
   const value = itemValue(item);
@@ -86,7 +133,7 @@ function isSame(item: Item, rebuilt: Item | undefined): boolean {
 
 interface Comparison {
   readonly documents: Documents;
-  readonly survey: Survey;
+  readonly survey: ValueSurvey;
   readonly rebuilt: Rebuilt;
   readonly rebuiltItems: ReadonlyMap<string, Item>;
   readonly unwritten: ReadonlySet<string>;
@@ -103,6 +150,8 @@ function causeFinder({
   for (const document of documents.proved)
     for (const { text, relation } of document.stated)
       if (relation === "owns") failures.set(text, failures.get(text) ?? rebuilt.failures.get(document));
+  for (const { path, relation, service } of survey.target.desired.links)
+    if (relation === "owns") failures.set(path, failures.get(path) ?? rebuilt.stored.get(service)?.failure);
   const hasDocument = documentedSubtrees(documents);
 
   const reasonOf = (item: Item): RestReason => {

@@ -7,9 +7,12 @@ import { type SchemaFinder, schemaFinder } from "./schema-finder.ts";
 import type { DiscoveryTarget } from "./trials.ts";
 import { type WithheldFinder, withheldFinder } from "./withheld-nodes.ts";
 
-export interface Survey {
-  readonly target: DiscoveryTarget;
+export interface Survey extends ValueSurvey {
   readonly source: ResourceSource;
+}
+
+export interface ValueSurvey {
+  readonly target: DiscoveryTarget;
   readonly schemaOf: SchemaFinder;
   readonly withheld: WithheldFinder;
   /** By path. */
@@ -23,6 +26,10 @@ export interface Survey {
 type Link = Pick<ServiceLink, "path" | "relation" | "absent">;
 
 export function surveyDevice(target: DiscoveryTarget, source: ResourceSource): Survey {
+  return { ...surveyValues(target), source };
+}
+
+export function surveyValues(target: DiscoveryTarget): ValueSurvey {
   const { schema, desired } = target;
   const schemaOf = schemaFinder(schema);
   const items = [...desired.items.values()].map(({ item }) => item);
@@ -36,7 +43,6 @@ export function surveyDevice(target: DiscoveryTarget, source: ResourceSource): S
   };
   return {
     target,
-    source,
     schemaOf,
     withheld: withheldFinder(target, schemaOf),
     values: configValues(items, schemaOf),

@@ -53,6 +53,8 @@ export interface ProofOptions {
 export interface Trial {
   readonly candidate: Candidate;
   readonly name: string;
+  /** The file name in the positions of its errors. */
+  readonly source: string;
   readonly prepared: PreparedInstance;
 }
 
@@ -63,6 +65,13 @@ export type Objections = ReadonlyMap<string, Objection>;
 const NO_SECRETS: SecretKeeper = {
   seal: ({ type }) => Promise.resolve({ kind: "sealed", type, keyId: "", hmac: "" }),
 };
+
+/** The service name of the candidate at this index. */
+export function trialName(index: number, taken?: ReadonlySet<string>): string {
+  let name = `discovered-${String(index)}`;
+  while (taken?.has(name) === true) name += "x";
+  return name;
+}
 
 export function readTrials(
   candidate: Candidate,
@@ -77,7 +86,7 @@ export function readTrials(
     const definition = instance.ownDefinition ?? options.definition;
     return definition === undefined ? [] : [[instance, { definition, document: "" }] as const];
   });
-  return mapOk(prepareInstances(known), (all) => all.map((prepared) => ({ candidate, name, prepared })));
+  return mapOk(prepareInstances(known), (all) => all.map((prepared) => ({ candidate, name, source: name, prepared })));
 }
 
 export function compileTrials(
@@ -98,13 +107,12 @@ function presentState(target: DiscoveryTarget, { breathe, providerConfigs = new 
   return { ...present, providerConfigs: () => Promise.resolve(providerConfigs), breathe };
 }
 
-/** Each document was read as a file with the name of its service. */
 export function objectionsOf(diagnostics: readonly Diagnostic[], trials: readonly Trial[]): Objections {
-  const names = new Set(trials.map(({ name }) => name));
+  const names = new Map(trials.map(({ source, name }) => [source, name]));
   const byService = new Map<string, Diagnostic[]>();
   for (const each of diagnostics) {
     const sources = each.places.flatMap((place) => (place.kind === "source" ? place.position.source : []));
-    const services = new Set(sources.filter((source) => names.has(source)));
+    const services = new Set(sources.flatMap((source) => names.get(source) ?? []));
     for (const service of services.size > 0 ? services : [""]) appendTo(byService, service, each);
   }
   return new Map([...byService].map(([service, all]) => [service, objectionOf("refused", all)]));

@@ -257,7 +257,7 @@ const subjectShape = {
 const discoveredShare = z.object({
   values: z.int().describe("The number of the device's configured values."),
   inFiles: z.int().describe("Those that the documents give an empty device."),
-  owned: z.int().describe("Those that existing services own."),
+  owned: z.int().describe("Those that existing services give it."),
   rest: z.array(
     z.object({
       path: z.string(),

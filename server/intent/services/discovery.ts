@@ -14,10 +14,14 @@ import { notInvertible } from "../../../services/discovery/definition/definition
 import { discoverDevice, knownKinds } from "../../../services/discovery/discover-device.ts";
 import { OtherServices } from "../../../services/discovery/other-services.ts";
 import type { PresentService } from "../../../services/discovery/owners.ts";
+import { statedShare } from "../../../services/discovery/stated-share.ts";
+import { StoredDocuments } from "../../../services/discovery/stored-documents.ts";
+import type { Share } from "../../../services/discovery/findings.ts";
+import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import type { DiscoveryTarget } from "../../../services/discovery/trials.ts";
 import type { DefinitionDocument, ProviderConfig } from "../../../services/documents/document-types.ts";
 import { definitionReader } from "../changes/put-definitions.ts";
-import { providerConfigs } from "../changes/provider-configs.ts";
+import { providerConfigs as storedProviderConfigs } from "../changes/provider-configs.ts";
 import { desiredNow } from "../../inventory/devices/current-desired.ts";
 import { findDevice } from "../../inventory/devices/find-device.ts";
 import { deviceScope } from "../../inventory/devices/import/device-scope.ts";
@@ -32,6 +36,7 @@ interface Snapshot {
   /** By device id. */
   readonly services: ReadonlyMap<string, readonly PresentService[]>;
   readonly others: OtherServices;
+  readonly stored: StoredDocuments;
   readonly providerConfigs: ReadonlyMap<string, ProviderConfig>;
   /** Those that were asked for. */
   readonly definitions: Map<string, DefinitionDocument>;
@@ -39,45 +44,78 @@ interface Snapshot {
   readonly bridgeIds: Map<string | undefined, BridgeIds>;
 }
 
-export function discoverer(
+const snapshots = new WeakMap<GraphStore, Snapshot>();
+
+export async function deviceDiscovery(
   context: ServerContext,
-): (device: string, query: DiscoveryQuery) => Promise<DeviceDiscovery> {
+  device: string,
+  query: DiscoveryQuery,
+): Promise<DeviceDiscovery> {
   const { store } = context;
-  let last: Snapshot | undefined;
-  return async (name, query) => {
-    const kinds = knownKinds(query.kinds, badRequest);
-    if (kinds !== undefined && query.definition !== undefined) throw badRequest("give either kinds or a definition");
-    const record = await findDevice(store, name);
-    const revision = await store.currentRevision();
-    const snapshot = last?.revision === revision ? last : await readSnapshot(store, revision);
-    last = snapshot;
-    const definition = query.definition === undefined ? undefined : await invertible(store, snapshot, query.definition);
-    const desired = await store.desiredDevice(record.id, { revision });
-    const reply = { device: record.name, revision };
-    if (desired === undefined) {
-      const message = "not imported yet. Run: tenure import DEVICE";
-      return { ...reply, proved: [], skipped: [{ kind: "", name: "", reason: "not-imported", message }] };
-    }
-    const profile = context.profileOf(record);
-    const target: DiscoveryTarget = {
-      id: record.id,
-      device: record.name,
-      metadata: record,
-      schema: await context.schemaOf(desired.moduleSet),
-      desired,
-      services: snapshot.services.get(record.id) ?? [],
-      isSecret: (node) => context.isSecret(record, node),
-      acceptsLiteral: (node) => acceptsLiteral(profile.quirks.secrets, node),
-      readRules: profile,
-      quirks: profile.quirks,
-      isReadOnly: isReadOnlyCli(profile),
-      policy: withExemptions(context.validationPolicy, profile.quirks.exemptions),
-      unmanaged: (await deviceScope(store, record.id))?.unmanaged.map(({ path }) => path),
-    };
-    const fleetBridges = (): Promise<BridgeIds> => bridgesOfFleet(context, snapshot, record.chosenProfile);
-    const { others } = snapshot;
-    const options = { kinds, definition, providerConfigs: snapshot.providerConfigs, fleetBridges, others, breathe };
-    return { ...reply, ...(await discoverDevice(target, options)) };
+  const kinds = knownKinds(query.kinds, badRequest);
+  if (kinds !== undefined && query.definition !== undefined) throw badRequest("give either kinds or a definition");
+  const record = await findDevice(store, device);
+  const snapshot = await currentSnapshot(store);
+  const definition = query.definition === undefined ? undefined : await invertible(store, snapshot, query.definition);
+  const target = await targetOf(context, record, snapshot);
+  const reply = { device: record.name, revision: snapshot.revision };
+  if (target === undefined) {
+    const message = "not imported yet. Run: tenure import DEVICE";
+    return { ...reply, proved: [], skipped: [{ kind: "", name: "", reason: "not-imported", message }] };
+  }
+  const fleetBridges = (): Promise<BridgeIds> => bridgesOfFleet(context, snapshot, record.chosenProfile);
+  const { others, stored, providerConfigs } = snapshot;
+  const options = { kinds, definition, providerConfigs, fleetBridges, others, stored, breathe };
+  return { ...reply, ...(await discoverDevice(target, options)) };
+}
+
+/**
+ * The part of a device that the stored services of an origin would rebuild: `inFiles` of `values`. Right after an
+ * adoption, it is the share that `tenure discover` gave. Undefined if the device is not imported.
+ * It costs as much as a put of the device's services, and is not cached.
+ */
+export async function originShare(
+  context: ServerContext,
+  record: DeviceRecord,
+  origin: string,
+): Promise<Share | undefined> {
+  const snapshot = await currentSnapshot(context.store);
+  const target = await targetOf(context, record, snapshot);
+  const { stored, providerConfigs } = snapshot;
+  return target && statedShare(target, { origin, stored, providerConfigs, breathe });
+}
+
+async function currentSnapshot(store: GraphStore): Promise<Snapshot> {
+  const revision = await store.currentRevision();
+  const last = snapshots.get(store);
+  const snapshot = last?.revision === revision ? last : await readSnapshot(store, revision);
+  snapshots.set(store, snapshot);
+  return snapshot;
+}
+
+async function targetOf(
+  context: ServerContext,
+  record: DeviceRecord,
+  { revision, services }: Snapshot,
+): Promise<DiscoveryTarget | undefined> {
+  const { store } = context;
+  const desired = await store.desiredDevice(record.id, { revision });
+  if (desired === undefined) return undefined;
+  const profile = context.profileOf(record);
+  return {
+    id: record.id,
+    device: record.name,
+    metadata: record,
+    schema: await context.schemaOf(desired.moduleSet),
+    desired,
+    services: services.get(record.id) ?? [],
+    isSecret: (node) => context.isSecret(record, node),
+    acceptsLiteral: (node) => acceptsLiteral(profile.quirks.secrets, node),
+    readRules: profile,
+    quirks: profile.quirks,
+    isReadOnly: isReadOnlyCli(profile),
+    policy: withExemptions(context.validationPolicy, profile.quirks.exemptions),
+    unmanaged: (await deviceScope(store, record.id))?.unmanaged.map(({ path }) => path),
   };
 }
 
@@ -126,15 +164,16 @@ async function invertible(
 
 async function readSnapshot(store: GraphStore, revision: number): Promise<Snapshot> {
   const services = new Map<string, PresentService[]>();
-  const stored = await store.services({ revision });
-  for (const { name, definition, targets, details } of stored) {
+  const all = await store.services({ revision });
+  for (const { name, definition, targets, details } of all) {
     const byDevice = grouped(details?.resources ?? [], ({ device }) => device);
     for (const device of targets) {
       const resources = byDevice.get(device)?.flatMap((each) => each.resources) ?? [];
       appendTo(services, device, { name, resources, isResource: KINDS.has(definition.name) });
     }
   }
-  const configs = await providerConfigs(await desiredNow(store));
-  const others = new OtherServices(stored, definitionReader(store));
-  return { revision, services, others, providerConfigs: configs, definitions: new Map(), bridgeIds: new Map() };
+  const configs = await storedProviderConfigs(await desiredNow(store));
+  const others = new OtherServices(all, definitionReader(store));
+  const stored = new StoredDocuments(all, (document) => store.documents.getText(document));
+  return { revision, services, others, stored, providerConfigs: configs, definitions: new Map(), bridgeIds: new Map() };
 }

@@ -23,6 +23,7 @@ import type { DesiredDevice, DesiredState, ServiceState } from "../../../service
 import type { FleetBridges } from "../../../services/discovery/bridge-ids.ts";
 import { discoverDevice } from "../../../services/discovery/discover-device.ts";
 import type { Findings } from "../../../services/discovery/findings.ts";
+import { StoredDocuments } from "../../../services/discovery/stored-documents.ts";
 import type { DiscoveryTarget } from "../../../services/discovery/trials.ts";
 import { readSubmission } from "../../../services/documents/documents.ts";
 import { type Proposal, type PutInstance, propose } from "../../../services/ownership/propose.ts";
@@ -168,6 +169,7 @@ export class ResourceLab {
       { ...this.discoveryTarget, services, quirks, unmanaged, readRules },
       {
         ...options,
+        stored: new StoredDocuments([...this.#state.services.values()], (text) => Promise.resolve(text)),
         definition:
           definition === undefined
             ? undefined

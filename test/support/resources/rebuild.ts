@@ -3,6 +3,7 @@ import { expect } from "vitest";
 import { isConfigured } from "../../../model/item.ts";
 import { isWithin, listPathText, parentPathText, pathsAndAncestors, subtreeRoots } from "../../../model/path.ts";
 import { pathText } from "../../../model/tree.ts";
+import type { Share } from "../../../services/discovery/findings.ts";
 import { mergeFindings } from "../../../services/discovery/merge-findings.ts";
 import { waitingConditions } from "../../../services/resources/conditions.ts";
 import { changesOf } from "./edits/trial.ts";
@@ -39,6 +40,10 @@ async function putAccepted(lab: ResourceLab, text: string) {
   }
 }
 
+function totalOf({ values, inFiles, owned, rest, added }: Share) {
+  return { values, rebuilt: inFiles + owned, rest, added: added.toSorted() };
+}
+
 /** Checks that the files change nothing on the device, and that the summary tells what they give an empty one. */
 export async function expectRebuild(device: ResourceLab) {
   const findings = await device.discover();
@@ -48,7 +53,9 @@ export async function expectRebuild(device: ResourceLab) {
   const adopted = device.fork();
   await adopted.put(text);
   expect(changesOf(device, adopted)).toEqual([]);
-  expect((await adopted.discover()).proved, "a second discovery").toEqual([]);
+  const again = await adopted.discover();
+  expect(again.proved, "a second discovery").toEqual([]);
+  expect(totalOf(again.share), "the share after the adoption").toEqual(totalOf(findings.share));
 
   const rebuilt = new ResourceLab(device.tree().schema);
   const { outputs, refused } = await putAccepted(rebuilt, text.replaceAll("secretRef: existing", "secretRef: env:NEW"));

@@ -46,7 +46,8 @@ test("a failing member is dropped, unless the fields fail too", async () => {
   const proof = await prove(candidates, lab.discoveryTarget, options);
   expect(proof.skipped).toEqual([]);
 
-  const { proved, rebuilt } = await rebuildLeniently(proof.proved, new Map(), lab.discoveryTarget, options);
+  const start = { items: new Map(), stored: [] };
+  const { proved, rebuilt } = await rebuildLeniently(proof.proved, start, lab.discoveryTarget, options);
   expect(proved.map(({ body }) => body)).toEqual([uplink, access + native]);
   expect([...rebuilt.failures.keys()].map(({ name }) => name)).toEqual(["et-0/0/2"]);
   expect(rebuilt.items.filter(({ path }) => path.endsWith("/description"))).toHaveLength(1);

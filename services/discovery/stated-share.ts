@@ -1,0 +1,24 @@
+/** Answers "is this device completely in Git?" with the figure of `tenure discover`, and without a search for documents. */
+import type { Share } from "./findings.ts";
+import { redacted, redactorOf } from "./fingerprints.ts";
+import { rebuild } from "./rebuild.ts";
+import { shareOf, startOf } from "./share.ts";
+import type { StoredDocuments } from "./stored-documents.ts";
+import { surveyValues } from "./survey.ts";
+import type { DiscoveryTarget, ProofOptions } from "./trials.ts";
+
+export interface StatedShareOptions extends ProofOptions {
+  readonly stored: StoredDocuments;
+  readonly origin: string;
+}
+
+/** `inFiles` counts the values that the stored services of the origin give an empty device, and `owned` those of the others. */
+export async function statedShare(target: DiscoveryTarget, options: StatedShareOptions): Promise<Share> {
+  const { stored, origin } = options;
+  const survey = surveyValues(target);
+  const start = await startOf(survey, options);
+  const rebuilt = await rebuild([], start, target, options);
+  const isInFiles = (service: string): boolean => stored.originOf(service) === origin;
+  const share = shareOf({ proved: [], skipped: [], objects: [], displaced: [], isInFiles }, rebuilt, survey);
+  return redacted(share, redactorOf(target.desired));
+}
