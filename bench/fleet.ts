@@ -21,6 +21,7 @@ import { rebuildFigures } from "./fleet/rebuild.ts";
 import { serverFigures } from "./fleet/server-costs.ts";
 import { inTurn } from "./measure.ts";
 import { deviceSizeFigures } from "./fleet/device-size.ts";
+import { leafDiscoveryFigures } from "./fleet/discovery.ts";
 import { soakFigures } from "./fleet/soak/soak.ts";
 import { ageFigures } from "./fleet/age.ts";
 import { runningFigures } from "./fleet/running.ts";
@@ -46,6 +47,7 @@ export const fleetBench: Bench = {
     small: (options) => onlyChanges(shapeOf(options, 100, SMALL_LEAFS), { runs: options.runs, atMost: 2.5 }),
     openconfig: (options) => onlyChanges({ ...shapeOf(options, 50), model: "openconfig" }, options),
     "device-size": deviceSizeFigures,
+    discovery: leafDiscoveryFigures,
     latency: latencyFigures,
     "large-device": largeDeviceFigures,
     "large-plan": largePlanFigures,

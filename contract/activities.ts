@@ -9,6 +9,7 @@ import type { TransactionControl, DeviceWrites } from "./activities/transaction.
 import type { ListActivities, RolloutActivities } from "./activities/fleet.ts";
 import type { ProcedureActivities } from "./activities/procedure.ts";
 import type { CalendarActivities } from "./activities/calendar.ts";
+import type { DiscoveryActivities } from "./workflows/discovery.ts";
 
 export interface GraphActivities
   extends InventoryControl,
@@ -17,6 +18,7 @@ export interface GraphActivities
     PlanControl,
     CalendarActivities,
     ProcedureActivities,
+    DiscoveryActivities,
     ListActivities,
     RolloutActivities {}
 

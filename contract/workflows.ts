@@ -17,6 +17,7 @@ export const WorkflowName = {
   addDevices: "addDevices",
   probeDevice: "probeDevice",
   importDevices: "importDevices",
+  discoverDevices: "discoverDevices",
   checkDrift: "checkDrift",
   watchDrift: "watchDrift",
   readState: "readState",
@@ -39,6 +40,7 @@ export const workflowId = {
   addDevices: (submission: string) => `inventory/${submission}`,
   probeDevice: (id: string) => `probe/${id}`,
   importDevices: (submission: string) => `import/${submission}`,
+  discoverDevices: (submission: string) => `discovery/${submission}`,
   checkDrift: (submission: string) => `drift/${submission}`,
   /** Also the id of its schedule. Temporal appends the time of each round. */
   watchDrift: (name: string) => `watch/${name}`,

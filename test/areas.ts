@@ -140,11 +140,18 @@ export const AREAS: readonly Area[] = [
   },
   {
     name: "resources",
-    sources: ["resources/**", "services/{resources,discovery,references}/**", "server/intent/services/discovery.ts"],
+    sources: [
+      "resources/**",
+      "services/{resources,discovery,references}/**",
+      "server/intent/services/discovery.ts",
+      "server/operations/services/discovery-runs.ts",
+      "workflows/devices/discover-devices.ts",
+    ],
     tests: [
       ...tests("peers", "adopted-mtu iosxe-resources needed-objects object-* plan-effects port-modes resource*"),
       ...tests("peers", "restored-entries trusted-warnings"),
       ...tests("pipeline", "adoption bridges cli-resources customers delete-object later-discovery native-* resource*"),
+      ...tests("pipeline", "discovery-runs"),
       ...tests("model", "evpn-tenants resource-list"),
       ...tests("integration/api", "api-discovery"),
       ...tests("vendors", "adoption discovery-coverage fabric *resource* junos-* recorded-edits small-modules"),

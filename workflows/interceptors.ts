@@ -17,6 +17,7 @@ const ONLY_COMPUTING: ReadonlySet<string> = new Set([
   "addDevices",
   "changeService",
   "checkDrift",
+  "discoverDevices",
   "importDevices",
   "previewProcedure",
   "probeDevice",

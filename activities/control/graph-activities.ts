@@ -21,6 +21,7 @@ import { transactionSteps } from "../../server/delivery/transactions/transaction
 import { beating } from "../heartbeat.ts";
 import { translated } from "../to-application-failure.ts";
 import { decommissionSteps } from "../../server/operations/devices/decommission.ts";
+import { discoverySteps } from "../../server/operations/services/discovery-runs.ts";
 import { limitingLostWorkers } from "../lost-workers.ts";
 import { withReadsEndingOnFullDisk } from "../../server/inventory/disk/new-work.ts";
 import { openingSteps } from "../../server/delivery/calendars/opening-steps.ts";
@@ -61,6 +62,7 @@ export function createGraphActivities(context: ServerContext): GraphActivities {
     ...listSteps(context.store),
     ...openingSteps(context),
     ...procedureSteps(context),
+    ...discoverySteps(context),
 
     /** The workflow polls through Temporal's retries. */
     async requireUnpaused(planned) {
@@ -90,6 +92,7 @@ export function createGraphActivities(context: ServerContext): GraphActivities {
     compileProposal: computation("compiling this change", (input) => steps.compileProposal(input)),
     compileAccept: computation("compiling this change", (input) => steps.compileAccept(input)),
     importObservation: computation("importing this device", (input) => steps.importObservation(input)),
+    discoverNext: computation("discovering resources", (input) => steps.discoverNext(input)),
     planTarget: computation("preparing a device's plan", (input) => steps.planTarget(input)),
     groupPlanned: computation("making this plan", (input) => steps.groupPlanned(input)),
     storePlan: computation("making this plan", (input) => steps.storePlan(input)),

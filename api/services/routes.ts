@@ -7,6 +7,7 @@ import { coverage } from "../../server/intent/services/coverage.ts";
 import { getDefinition, listDefinitions } from "../../server/intent/services/definitions.ts";
 import { deviceDiscovery } from "../../server/intent/services/discovery.ts";
 import { exportServices } from "../../server/intent/services/lifecycle/export-services.ts";
+import { startDiscovery, storedDiscovery } from "../../server/operations/services/discovery-runs.ts";
 import { refreshServices, upgradeServices } from "../../server/operations/services/refresh-requests.ts";
 import { nodeGroups, selectNodes } from "../../server/intent/services/node-groups.ts";
 import { fileEdits } from "../../server/intent/services/overrides/file-edits.ts";
@@ -53,7 +54,11 @@ export function addServiceRoutes(app: FastifyInstance, context: RequestContext):
   route(app, "POST /v1/service-exports", ({ body }) => exportServices(context, body.services));
   route(app, "GET /v1/coverage", ({ query }) => coverage(store, query));
 
-  route(app, "GET /v1/devices/:device/discovery", ({ params, query }) => deviceDiscovery(context, params.device, query));
+  route(app, "GET /v1/devices/:device/discovery", ({ params, query }) =>
+    deviceDiscovery(context, params.device, query),
+  );
+  route(app, "POST /v1/discoveries", ({ body }) => startDiscovery(context, body));
+  route(app, "GET /v1/discoveries/:findings", ({ params }) => storedDiscovery(store, params.findings));
 
   route(app, "GET /v1/pools", ({ query }) => listPools(context, query));
   route(app, "GET /v1/pools/:pool", ({ params, query }) => getPool(context, params.pool, query));

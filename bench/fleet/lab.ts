@@ -166,7 +166,7 @@ export function withFleet<T>(shape: FleetShape, use: (lab: FleetLab) => Promise<
     try {
       const lab = new FleetLab(folder, devices, MODELS[shape.model ?? "plain"], restart);
       lab.program = program;
-      await lab.timed("add", () => addDevices(lab, shape));
+      if (devices.length > 0) await lab.timed("add", () => addDevices(lab, shape));
       const result = await use(lab);
       const { health } = JSON.parse(await lab.tenure("status")) as StatusView;
       for (const line of await lostTasks(health.temporal.address)) process.stderr.write(`bench: stall: ${line}\n`);

@@ -64,7 +64,10 @@ type Running = Pick<Extract<SubmissionView, { readonly kind: "running" }>, "wait
 
 function runningText(what: string, { waitsFor, progress }: Running): string {
   const text = waitsFor === undefined ? what : `waiting for ${waitsFor}`;
-  return progress === undefined ? text : `${text}: ${String(progress.done)} of ${String(progress.total)} devices done`;
+  if (progress === undefined) return text;
+  const { done, total, step } = progress;
+  const parts = [total > 1 ? `${String(done)} of ${String(total)} devices done` : [], step ?? []].flat();
+  return parts.length === 0 ? text : `${text}: ${parts.join("; ")}`;
 }
 
 /** The same for what can only become a plan. */

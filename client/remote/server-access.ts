@@ -5,7 +5,7 @@ import { errorCode } from "../../runtime/durable-folder.ts";
 import { secretVariable, variable } from "../../runtime/environment.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
 import { isPrivateTransport } from "../../runtime/api/private-transport.ts";
-import { UnansweredError } from "../../runtime/api/server-group.ts";
+import { UnansweredError, isTimedOut } from "../../runtime/api/server-group.ts";
 import { CliError, usageError } from "../cli-error.ts";
 import { SavedToken } from "./saved-token.ts";
 
@@ -74,6 +74,15 @@ export function unreachable({ dataFolder, environment = {} }: ServerChoice, addr
       {
         code: "not-running",
         message: error.message,
+        remedy: "check with `tenure status` before you repeat the command",
+      },
+      error,
+    );
+  if (isTimedOut(error))
+    return new CliError(
+      {
+        code: "not-running",
+        message: `the request to the Tenure server at ${address} timed out; the server may still carry it out`,
         remedy: "check with `tenure status` before you repeat the command",
       },
       error,

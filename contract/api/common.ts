@@ -131,7 +131,13 @@ export const runningShape = {
   kind: z.literal("running"),
   retrying: z.array(retriedStep),
   waitsFor: z.string().optional(),
-  progress: schemaOf<DevicesRead>()(z.object({ done: z.int(), total: z.int() })).optional(),
+  progress: schemaOf<DevicesRead>()(
+    z.object({
+      done: z.int(),
+      total: z.int(),
+      step: z.string().optional().describe("Only in a discovery: the present device and step."),
+    }),
+  ).optional(),
 };
 
 export const conditionLine = z

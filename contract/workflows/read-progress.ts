@@ -4,4 +4,6 @@ export const DEVICES_READ_QUERY = "devicesRead";
 export interface DevicesRead {
   readonly done: number;
   readonly total: number;
+  /** Only in a discovery: the present device and step. */
+  readonly step?: string | undefined;
 }

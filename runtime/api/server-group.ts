@@ -28,6 +28,14 @@ export class UnansweredError extends Error {
   }
 }
 
+/** The name that `AbortSignal.timeout` gives its reason. */
+const TIMED_OUT = "TimeoutError";
+
+/** The error is that of a request which was aborted after `Exchange.timeoutMs`. */
+export function isTimedOut(error: unknown): boolean {
+  return error instanceof Error && (error.name === TIMED_OUT || isTimedOut(error.cause));
+}
+
 interface Server {
   readonly address: string;
   /** Undefined for a standby. */
@@ -131,7 +139,7 @@ export class ServerGroup {
     const request = new AbortController();
     // It keeps running, because it also limits reading the body.
     setTimeout(() => {
-      request.abort(new Error(`no answer within ${String(timeoutMs / 1000)} s`));
+      request.abort(new DOMException(`no answer within ${String(timeoutMs / 1000)} s`, TIMED_OUT));
     }, timeoutMs).unref();
     this.#waiting.set(request, server);
     if (!this.#isWatching) void this.#watch();

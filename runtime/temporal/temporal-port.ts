@@ -4,6 +4,7 @@ import type { FailureDetails } from "../../contract/failure.ts";
 import type { MessageAnswer } from "../../contract/messages.ts";
 import type { ChangeServiceInput, PlanAndApplyInput } from "../../contract/workflows.ts";
 import type { CheckDriftInput, ImportDevicesInput } from "../../contract/workflows/observation.ts";
+import type { DiscoverDevicesInput } from "../../contract/workflows/discovery.ts";
 import type { ReadStateInput } from "../../contract/workflows/state.ts";
 import type { AddDeviceInput, AddDevicesInput } from "../../contract/workflows/inventory.ts";
 import type { RecoverTransactionInput, SaveDeviceInput } from "../../contract/workflows/transaction.ts";
@@ -18,6 +19,7 @@ interface WorkflowInputs {
   readonly addDevices: AddDevicesInput;
   readonly probeDevice: AddDeviceInput;
   readonly importDevices: ImportDevicesInput;
+  readonly discoverDevices: DiscoverDevicesInput;
   readonly readState: ReadStateInput;
   readonly checkDrift: CheckDriftInput;
   readonly watchDrift: WatchDriftInput;

@@ -15,6 +15,7 @@ export function newDeviceId(): string {
 const RUN_LETTERS = {
   contact: "a",
   import: "i",
+  discovery: "f",
   drift: "c",
   state: "o",
   upkeep: "u",

@@ -42,6 +42,7 @@ export function knownKinds(list: string | undefined, refusal: (message: string) 
 export async function discoverDevice(target: DiscoveryTarget, options: DiscoveryOptions): Promise<Findings> {
   const { schema, desired, isSecret } = target;
   const { definition, kinds } = options;
+  options.onStep?.("reading objects");
   const redact = redactorOf(desired);
   const proposed = statesBridges(options) ? await proposedBridges(target, options.fleetBridges) : [];
   const bridgeIds = idsOf([...statedBridges(target.services), ...proposed]);
@@ -61,6 +62,7 @@ export async function discoverDevice(target: DiscoveryTarget, options: Discovery
   const found = await discoverResources(survey, kinds, options);
   const { objects, unreadFields } = found;
   const whole = withoutLeaks(found, redact);
+  options.onStep?.("measuring the share");
   const start = kinds === undefined ? await startOf(survey, options) : undefined;
   const onEmptyDevice = start && (await rebuildLeniently(whole.proved, start, target, options));
   const proof = { ...whole, proved: onEmptyDevice?.proved ?? whole.proved };

@@ -1,6 +1,7 @@
 /** Finds resource documents in three rounds: portable objects, Native ones for the other objects, and then the rest. */
 import { grouped } from "../../model/grouped.ts";
 import { isWithin, pathsAndAncestors } from "../../model/path.ts";
+import { counted } from "../../plan/text/value-text.ts";
 import { KINDS } from "../../resources/families.ts";
 import { NATIVE } from "../../resources/kinds/native.ts";
 import { isWritten } from "../../resources/mapping/is-written.ts";
@@ -57,13 +58,17 @@ export async function discoverResources(
 
   const candidates = wanted.flatMap((each) => each.objects.map(resourceCandidate));
   const onEmptyDevice = emptyDeviceOutput(readable, survey, options);
+  options.onStep?.(`verifying ${counted(candidates.length, "object")}`);
   const fields = await prove(candidates, target, options);
   const owners = new SettingOwners(objects, readable, survey);
+  options.onStep?.("finding notations");
   const notations = await findNotations({ documents: fields.proved, objects, onEmptyDevice }, survey);
+  options.onStep?.("finding native settings");
   const portable = {
     ...fields,
     proved: await withSettings(fields.proved, { readable, owners, notations }, survey, options),
   };
+  options.onStep?.("verifying Native documents");
   const uncovered = isWanted(NATIVE) ? features.map(uncoveredFeature) : [];
   const skipped = [...wanted.flatMap((each) => each.skipped), ...uncovered, ...portable.skipped];
   const found = await withNative(

@@ -11,7 +11,11 @@ import type { Objection } from "./findings.ts";
 import { type DiscoveryTarget, type Objections, objectionOf } from "./trials.ts";
 
 /** A put is refused if it states a node that the device would not get, even an unchanged one. */
-export function unsentObjections(puts: readonly PutInstance[], proposal: Proposal, target: DiscoveryTarget): Objections {
+export function unsentObjections(
+  puts: readonly PutInstance[],
+  proposal: Proposal,
+  target: DiscoveryTarget,
+): Objections {
   const { id, desired: before, schema, policy, quirks = { reserved: [] } } = target;
   const objections = new Map<string, Objection>();
   for (const writes of proposal.body.devices) {

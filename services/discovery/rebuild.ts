@@ -135,7 +135,8 @@ async function withoutRefused<T>(
         continue;
       }
       const attempt = await finish(compiled.value, open);
-      if ("result" in attempt) return { ...attempt, failures: new Map([...failures, ...waiting(compiled.value, open)]) };
+      if ("result" in attempt)
+        return { ...attempt, failures: new Map([...failures, ...waiting(compiled.value, open)]) };
       fail(attempt.objections);
     } catch (error) {
       fail(new Map([["", defect(error)]]));

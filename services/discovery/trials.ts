@@ -47,6 +47,8 @@ export interface ProofOptions {
   readonly providerConfigs?: ReadonlyMap<string, ProviderConfig>;
   /** Called between steps, so that the process can do other work. */
   readonly breathe: () => Promise<void>;
+  /** Called at the start of each long step, with words for a progress line. */
+  readonly onStep?: ((step: string) => void) | undefined;
 }
 
 /** A candidate as a service. */

@@ -6,7 +6,11 @@ import { readServiceDocuments } from "./documents.ts";
 const MAX_INDENTED_LENGTH = 1_000_000;
 
 /** Positions refer to the output of `definition show`. A valid text of another name is an error without diagnostics. */
-export function readStoredDefinition(text: string, name: string, source = `definition ${name}`): Result<DefinitionDocument> {
+export function readStoredDefinition(
+  text: string,
+  name: string,
+  source = `definition ${name}`,
+): Result<DefinitionDocument> {
   const read = readServiceDocuments(source, indented(text));
   if (read.kind === "error") return read;
   const documents = read.value.map((each) => (each.kind === "service" ? (each.ownDefinition ?? each) : each));

@@ -415,6 +415,11 @@ const others: Case = async (environment) => {
     mode: "record",
     empty: "refuse",
   });
+  await run(WorkflowName.discoverDevices, "discovery/s8", {
+    submission: "s8",
+    devices: ["edge-r1", "edge-r2"],
+    outcomes: [],
+  });
   await run(WorkflowName.checkDrift, "drift/s3", { submission: "s3", devices: ["edge-r1", "edge-r2"], actor: "ada" });
   await run(WorkflowName.watchDrift, "watch/default", { watch: "edge-r1" });
   await run(WorkflowName.runUpkeep, "schedule/prune", { task: "prune" });
@@ -438,6 +443,7 @@ const others: Case = async (environment) => {
   return {
     "add-device": "device/edge-r1",
     "import-devices-one-silent": "import/s2",
+    "discover-devices": "discovery/s8",
     "probe-device": "probe/edge-r1",
     "save-device": "save/edge-r1/s1",
     "add-devices": "inventory/s7",

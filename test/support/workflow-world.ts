@@ -109,6 +109,10 @@ export class World {
     return {
       ...fleet,
       ...waitActivities(this.waits, fleet),
+      discoverNext: ({ devices, outcomes }) =>
+        Promise.resolve(
+          devices.slice(0, outcomes.length + 1).map((device) => ({ device, findings: `found-${device}` })),
+        ),
       requireUnpaused: () => Promise.resolve(),
       recordDevice: ({ device }) => Promise.resolve(void this.log.push(`record ${device.id}`)),
       deviceReference: ({ device }) => Promise.resolve(referenceTo(device)),

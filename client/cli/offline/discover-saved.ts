@@ -35,11 +35,11 @@ export async function discoverSaved(
     const own = bridgesOf(device.target);
     const index = bridges.push(own) - 1;
     if (own.some(needsId)) postponed.set(index, device);
-    else all[index] = await discoverOne(device, { kinds });
+    else all[index] = await discoverOne(session, device, { kinds });
   }
   const ids = commonIds(bridges.flat());
   for (const [index, device] of postponed)
-    all[index] = await discoverOne(device, { kinds, fleetBridges: () => Promise.resolve(ids) });
+    all[index] = await discoverOne(session, device, { kinds, fleetBridges: () => Promise.resolve(ids) });
   return all;
 }
 
@@ -62,10 +62,14 @@ function targetOf({ name, tree, profile }: SavedDevice): DiscoveryTarget {
 }
 
 async function discoverOne(
+  { terminal, progress }: Session,
   { target, unmanaged = [] }: Searched,
   options: Pick<DiscoveryOptions, "kinds" | "fleetBridges">,
 ): Promise<DeviceFindings> {
-  const findings = await discoverDevice(target, { ...options, breathe: () => Promise.resolve() });
+  const onStep = (step: string): void => {
+    if (terminal.errIsTerminal) progress.show(`discovering: ${target.device}: ${step}`);
+  };
+  const findings = await discoverDevice(target, { ...options, onStep, breathe: () => Promise.resolve() });
   const unread = unmanaged.map(({ path, message }): Skipped => ({ kind: "", name: path, reason: "unread", message }));
   return { ...findings, device: target.device, skipped: [...findings.skipped, ...unread] };
 }

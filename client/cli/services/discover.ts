@@ -10,6 +10,7 @@ import { type CliRun, type CommandCall, addCommand, option, repeated } from "../
 import { ExitCode } from "../exit-code.ts";
 import { type SavedOptions, checkSavedOptions, savedOptions } from "../offline/saved-devices.ts";
 import type { Session } from "../session.ts";
+import { waitForRun } from "../wait.ts";
 import { adoptedFiles } from "./adopted-files.ts";
 import { type DiscoveryReport, discoveryLines } from "./discovery-text.ts";
 import { writeNewFiles } from "./write-new-files.ts";
@@ -115,12 +116,12 @@ async function readFiles({ session, options }: CommandCall<DiscoverOptions>): Pr
 
 async function askServer({ session, args, options }: CommandCall<DiscoverOptions>): Promise<Search> {
   const devices = await selected(session, args);
-  const query = { kinds: options.kind?.join(","), definition: options.definition };
+  const body = { devices: args, kinds: options.kind?.join(","), definition: options.definition };
+  const { run } = await session.api.call("POST /v1/discoveries", { body });
+  const { outcomes } = await waitForRun(session, "discovery", run, "discovering");
   const findings: DeviceDiscovery[] = [];
-  for (const { id } of devices) {
-    if (session.terminal.errIsTerminal) session.progress.show(`Discovering: ${findings.length} of ${devices.length}`);
-    findings.push(await session.api.call("GET /v1/devices/:device/discovery", { params: { device: id }, query }));
-  }
+  for (const outcome of outcomes)
+    findings.push(await session.api.call("GET /v1/discoveries/:findings", { params: { findings: outcome.findings } }));
   return {
     findings,
     taken: (await session.api.call("GET /v1/services")).map(({ name }) => name),

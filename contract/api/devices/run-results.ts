@@ -92,6 +92,16 @@ export const runResults = {
     .object({ report: z.string().describe("The digest of the report that GET /v1/probes/{probe} returns.") })
     .meta({ id: "ProbeResult" }),
   import: z.object({ outcomes: z.array(importOutcome) }).meta({ id: "ImportResult" }),
+  discovery: z
+    .object({
+      outcomes: z.array(
+        z.object({
+          device: z.string(),
+          findings: z.string().describe("The digest for GET /v1/discoveries/{findings}."),
+        }),
+      ),
+    })
+    .meta({ id: "DiscoveryResult" }),
   drift: z.object({ outcomes: z.array(driftOutcome) }).meta({ id: "DriftResult" }),
   state: z.object({ devices: z.array(deviceState) }).meta({ id: "StateResult" }),
 };

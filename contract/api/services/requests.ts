@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { revisionQuery } from "../history/requests.ts";
 import { changeOptionsShape, repairShape } from "../changes/requests.ts";
-import { pageQuery } from "../common.ts";
+import { deviceSelection, pageQuery } from "../common.ts";
 import type { Output } from "../schema.ts";
 import { allowDiverged, checkout } from "../ci/commits.ts";
 
@@ -61,6 +61,9 @@ export const discoveryQuery = z.object({
   definition: z.string().min(1).optional().describe("Find instances of this definition instead of resources."),
 });
 export type DiscoveryQuery = Output<typeof discoveryQuery>;
+
+export const discoveryRequest = z.strictObject({ devices: deviceSelection, ...discoveryQuery.shape });
+export type DiscoveryRequest = Output<typeof discoveryRequest>;
 
 export const definitionQuery = revisionQuery.extend({
   version: z.string().min(1).optional().describe("A version that is the newest or in use. The default is the newest."),

@@ -1,12 +1,13 @@
 import { z } from "zod";
 import { changeOptions } from "../changes/requests.ts";
-import { pageQuery, pageShape, startedSubmission } from "../common.ts";
+import { pageQuery, pageShape, startedRun, startedSubmission } from "../common.ts";
 import { selectorQuery } from "../devices/requests.ts";
 import { revisionQuery } from "../history/requests.ts";
 import type { RouteTable } from "../route.ts";
 import {
   definitionQuery,
   discoveryQuery,
+  discoveryRequest,
   exportServicesRequest,
   graphQuery,
   putServicesRequest,
@@ -109,7 +110,21 @@ export const serviceRoutes = {
   "GET /v1/devices/:device/discovery": {
     role: "viewer",
     summary: "Find the service documents that describe a device's desired configuration and change nothing",
+    description: "It does the work within the request. For a large device, use POST /v1/discoveries.",
     query: discoveryQuery,
+    reply: deviceDiscovery,
+  },
+  "POST /v1/discoveries": {
+    role: "viewer",
+    forAgents: true,
+    summary: "Start a run that finds the service documents of devices",
+    body: discoveryRequest,
+    status: 202,
+    reply: startedRun,
+  },
+  "GET /v1/discoveries/:findings": {
+    role: "viewer",
+    summary: "Get the findings of such a run on one device",
     reply: deviceDiscovery,
   },
   "GET /v1/definitions": {

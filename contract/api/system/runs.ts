@@ -27,6 +27,7 @@ export const deviceRun = z
     completedRun("inventory", "CompletedInventory"),
     completedRun("probe", "CompletedProbe"),
     completedRun("import", "CompletedImport"),
+    completedRun("discovery", "CompletedDiscovery"),
     completedRun("drift", "CompletedDriftCheck"),
     completedRun("state", "CompletedStateRead"),
   ])

@@ -11,7 +11,7 @@ import type { Bridge } from "../../../resources/family.ts";
 import type { BridgeIds } from "../../../resources/mapping/mapping.ts";
 import { bridgesOf, commonIds } from "../../../services/discovery/bridge-ids.ts";
 import { notInvertible } from "../../../services/discovery/definition/definition-candidates.ts";
-import { discoverDevice, knownKinds } from "../../../services/discovery/discover-device.ts";
+import { type DiscoveryOptions, discoverDevice, knownKinds } from "../../../services/discovery/discover-device.ts";
 import { OtherServices } from "../../../services/discovery/other-services.ts";
 import type { PresentService } from "../../../services/discovery/owners.ts";
 import { statedShare } from "../../../services/discovery/stated-share.ts";
@@ -46,17 +46,32 @@ interface Snapshot {
 
 const snapshots = new WeakMap<GraphStore, Snapshot>();
 
+/** Throws the errors that `deviceDiscovery` would give for any device. */
+export async function checkDiscoveryQuery(store: GraphStore, query: DiscoveryQuery): Promise<void> {
+  await soughtBy(query, store, await currentSnapshot(store));
+}
+
+async function soughtBy(
+  query: DiscoveryQuery,
+  store: GraphStore,
+  snapshot: Snapshot,
+): Promise<Pick<DiscoveryOptions, "kinds" | "definition">> {
+  const kinds = knownKinds(query.kinds, badRequest);
+  if (query.definition === undefined) return { kinds };
+  if (kinds !== undefined) throw badRequest("give either kinds or a definition");
+  return { definition: await invertible(store, snapshot, query.definition) };
+}
+
 export async function deviceDiscovery(
   context: ServerContext,
   device: string,
   query: DiscoveryQuery,
+  onStep?: DiscoveryOptions["onStep"],
 ): Promise<DeviceDiscovery> {
   const { store } = context;
-  const kinds = knownKinds(query.kinds, badRequest);
-  if (kinds !== undefined && query.definition !== undefined) throw badRequest("give either kinds or a definition");
   const record = await findDevice(store, device);
   const snapshot = await currentSnapshot(store);
-  const definition = query.definition === undefined ? undefined : await invertible(store, snapshot, query.definition);
+  const sought = await soughtBy(query, store, snapshot);
   const target = await targetOf(context, record, snapshot);
   const reply = { device: record.name, revision: snapshot.revision };
   if (target === undefined) {
@@ -65,7 +80,7 @@ export async function deviceDiscovery(
   }
   const fleetBridges = (): Promise<BridgeIds> => bridgesOfFleet(context, snapshot, record.chosenProfile);
   const { others, stored, providerConfigs } = snapshot;
-  const options = { kinds, definition, providerConfigs, fleetBridges, others, stored, breathe };
+  const options = { ...sought, providerConfigs, fleetBridges, others, stored, breathe, onStep };
   return { ...reply, ...(await discoverDevice(target, options)) };
 }
 

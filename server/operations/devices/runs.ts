@@ -16,6 +16,7 @@ import { badRequest, failureBody, notFound } from "../../base/request-error.ts";
 import { findDevices } from "../../inventory/devices/find-device.ts";
 import { readProgress } from "../../inventory/devices/import/read-progress.ts";
 import { stateReport } from "../../inventory/devices/state-report.ts";
+import { discoveryProgress } from "../services/discovery-runs.ts";
 
 export async function startImport(
   { store, temporal }: RequestContext,
@@ -77,10 +78,11 @@ async function targetsAmong(store: GraphStore, name: string, devices: readonly s
 }
 
 export async function getRun(
-  { store, temporal, closing }: RequestContext,
+  context: RequestContext,
   { kind, id }: { readonly kind: string; readonly id: string },
   waitSeconds: number,
 ): Promise<DeviceRun> {
+  const { store, temporal, closing } = context;
   if (!isRunKind(kind)) throw notFound("unknown-run", `there are no runs of kind ${kind}`);
   const run = `${kind}/${id}`;
   const state = await askUntil(() => temporal.state(run), {
@@ -97,7 +99,7 @@ export async function getRun(
     run,
     retrying: await temporal.retrying(run),
     waitsFor: await lockWait(store, run),
-    progress: await readProgress(temporal, kind, id),
+    progress: kind === "discovery" ? discoveryProgress(context, id) : await readProgress(temporal, kind, id),
   };
 }
 
@@ -107,6 +109,6 @@ function isRunKind(kind: string): kind is RunKind {
 
 async function resultOf(store: GraphStore, kind: RunKind, result: unknown): Promise<unknown> {
   if (kind === "state") return stateReport(store, result as ReadStateResult);
-  if (kind !== "import" && kind !== "drift") return result;
+  if (kind !== "import" && kind !== "drift" && kind !== "discovery") return result;
   return { outcomes: await loadList(store, (result as ListedOutcomes<unknown>).outcomes) };
 }

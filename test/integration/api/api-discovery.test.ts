@@ -8,11 +8,27 @@ import { itemsOf } from "../../../codec/items.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
+import type { DiscoverDevicesInput } from "../../../contract/workflows/discovery.ts";
+import { discoverySteps } from "../../../server/operations/services/discovery-runs.ts";
 import { importDevice } from "../../support/api-lab.ts";
-import { openTestApi } from "../../support/api-server.ts";
+import { type TestApi, openTestApi } from "../../support/api-server.ts";
 import { body, commit, deviceRecord, testFolder, writesOf } from "../../support/graph-bodies.ts";
 import { ResourceLab, resource } from "../../support/resources/lab.ts";
 import { valueOf } from "../../support/results.ts";
+
+/** Its Temporal runs a discovery to the end when that is started. */
+async function openDiscoveringApi(): Promise<TestApi> {
+  const api = await openTestApi();
+  api.temporal.start = async ({ id, input: given }) => {
+    const input = given as DiscoverDevicesInput;
+    let { outcomes } = input;
+    while (outcomes.length < input.devices.length)
+      outcomes = await discoverySteps(api.context).discoverNext({ ...input, outcomes });
+    api.temporal.states.set(id, { kind: "completed", result: { outcomes } });
+    return { kind: "started" };
+  };
+  return api;
+}
 
 async function importRouter(store: GraphStore, name: string): Promise<void> {
   const lab = new ResourceLab(valueOf(compileYang(SMALL_MODULES, { implement: "all", features: "all" })));
@@ -38,7 +54,7 @@ async function putDefinition(store: GraphStore, name: string, value: string): Pr
 }
 
 test("writes merged documents, lists the other devices, warns of drift and replaces no file", async () => {
-  const api = await openTestApi();
+  const api = await openDiscoveringApi();
   const out = testFolder();
   for (const name of ["r1", "r2"]) await importRouter(api.store, name);
   await importDevice(api.store, { id: "d1", name: "other" });
@@ -64,7 +80,7 @@ test("writes merged documents, lists the other devices, warns of drift and repla
 });
 
 test("finds instances of a stored definition, and refuses what it cannot look for", async () => {
-  const api = await openTestApi();
+  const api = await openDiscoveringApi();
   const out = testFolder();
   await importDevice(api.store, { id: "d1", name: "r1" }, { "lab:ports": { port: [{ name: "a/1", mtu: 9000 }] } });
   await putDefinition(api.store, "mtu", "${params.mtu}");

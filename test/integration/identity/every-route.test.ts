@@ -25,7 +25,7 @@ const ALLOWED: readonly [RegExp, readonly string[]][] = [
   [/\/secret-export$/, ["admin", "local"]],
   [/\/accept-guessed-secrets$/, READERS],
   [/ \/v1\/check$/, ["operator", "admin", "local"]],
-  [/^GET | \/v1\/(tokens|session\/codes)/, READERS],
+  [/^GET | \/v1\/(tokens|session\/codes|discoveries)/, READERS],
   [/./, ["operator", "admin"]],
 ];
 
@@ -65,7 +65,7 @@ test("an agent with an admin's token can call no writing route but its own", asy
     const [method, url] = route.with("x").split(" ");
     if ((await app.inject({ method, url, headers })).statusCode !== 403) admitted.push(route.name);
   }
-  expect(admitted.sort()).toEqual(["POST /v1/agent-plans", "POST /v1/state-snapshots"]);
+  expect(admitted.sort()).toEqual(["POST /v1/agent-plans", "POST /v1/discoveries", "POST /v1/state-snapshots"]);
 });
 
 type Request = readonly [path: string, body?: object];

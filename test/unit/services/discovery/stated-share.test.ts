@@ -90,7 +90,9 @@ test("a template's service that waits on an empty device does not cost the other
   ]);
   const { inFiles, rest } = await shareOfOrigin(lab);
   expect(inFiles).toBe(1);
-  expect(rest).toContainEqual(expect.objectContaining({ reason: "refused", message: expect.stringContaining("VLAN 10") }));
+  expect(rest).toContainEqual(
+    expect.objectContaining({ reason: "refused", message: expect.stringContaining("VLAN 10") }),
+  );
 });
 
 test("a result that does not fit the schema is traced to the service that writes the node", async () => {
