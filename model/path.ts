@@ -103,16 +103,16 @@ export function segmentsEqual(a: PathSegment, b: PathSegment): boolean {
 /** Text of the parent path; `/` above the first segment. Needs the text form that `formatInstancePath` gives. */
 export function parentPathText(text: string): string {
   let quote: string | undefined;
-  let cut = 0;
-  for (let at = 0; at < text.length; at += 1) {
+  // From the end, so that only the last segment is read.
+  for (let at = text.length - 1; at > 0; at -= 1) {
     const character = text[at];
     if (quote !== undefined) {
       // A doubled quote closes and opens again, which comes to the same.
       if (character === quote) quote = undefined;
     } else if (character === "'" || character === '"') quote = character;
-    else if (character === "/") cut = at;
+    else if (character === "/") return text.slice(0, at);
   }
-  return cut === 0 ? "/" : text.slice(0, cut);
+  return "/";
 }
 
 /** Is `text` the path itself or something below it? Both in the text form of `formatInstancePath`. */

@@ -10,7 +10,17 @@ import {
   typedValue,
   unsupported,
 } from "./location.ts";
-import type { BridgeIds, ConfigView, FieldMeaning, Mapping, ResourceItem } from "./mapping.ts";
+import {
+  type BridgeIds,
+  type ConfigView,
+  type EntrySearch,
+  type FieldMeaning,
+  type Mapping,
+  type ResourceItem,
+  newMapping,
+} from "./mapping.ts";
+import { EntryIndexes } from "./entry-indexes.ts";
+import { getOrCreate } from "../../model/grouped.ts";
 import type { ResourceError } from "./errors.ts";
 import type { EntryFilter } from "../../model/exclusive-list.ts";
 import { entryFilter } from "./exclusive.ts";
@@ -24,6 +34,14 @@ type LeafValue = Scalar | { readonly secretRef: string; readonly encoding?: stri
 
 /** A secret reference that keeps the device's present secret. */
 export const EXISTING_SECRET = { secretRef: "existing" } as const;
+
+/** A way to find the entries of a list. Make it a constant, because it identifies the index. */
+export interface EntryKeys {
+  /** From the root, through all entries of the lists above it. */
+  readonly list: string;
+  /** It may read any values and entries, but neither their owners nor `bridgeIds`. */
+  readonly keysOf: (entry: ConfigNode, root: ConfigNode) => readonly (Scalar | undefined)[];
+}
 
 /**
  * A position in a device's configuration, through which a family reads desired state and yields data nodes.
@@ -248,6 +266,23 @@ export class ConfigNode {
       .filter(({ text }) => text.endsWith("]"))
       .map((each) => this.#node(each))
       .filter((entry) => entry.exists(descendant) || orKeys.has(entry.key));
+  }
+
+  /** The entries that have this key, in their order. Its cost does not grow with the list. Call it on the root. */
+  entriesBy(index: EntryKeys, key: Scalar): ConfigNode[] {
+    const list = this.at(index.list).#at;
+    if ("reason" in list) return [];
+    const { schema, desired } = this.#mapping;
+    const keysOf: EntrySearch["keysOf"] = (entry, view) => {
+      const mapping = newMapping({ schema, desired: view }, true);
+      const keys = index.keysOf(new ConfigNode(mapping, entry), new ConfigNode(mapping));
+      return keys.flatMap((each) => (each === undefined ? [] : String(each)));
+    };
+    const search = { id: index, list, keysOf, key: String(key) };
+    const hasKey = (entry: Location): boolean => keysOf(entry, desired).includes(search.key);
+    const own = indexesOf(this.#mapping);
+    const found = (desired.candidates?.(search) ?? own.candidates(search)).filter(hasKey);
+    return (found.length > 1 ? own.inOrder(found, search) : found).map((each) => this.#node(each));
   }
 
   /** The values of a leaf-list, the first keys of a list, or the value of a leaf. */
@@ -542,6 +577,13 @@ export class ConfigNode {
     if ("reason" in result) this.#mapping.errors.push(result);
     else this.#mapping.items.push(result);
   }
+}
+
+const ownIndexes = new WeakMap<Mapping, EntryIndexes>();
+
+/** Its view does not change during one mapping. */
+function indexesOf(mapping: Mapping): EntryIndexes {
+  return getOrCreate(ownIndexes, mapping, () => new EntryIndexes(mapping.desired));
 }
 
 const NO_KEYS: readonly Scalar[] = [];

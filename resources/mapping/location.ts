@@ -49,6 +49,13 @@ export function childLocation(
   };
 }
 
+/** For a child that is no list entry. */
+export function locationBelow(parent: Location, node: DataSchemaNode): Location {
+  const segment: PathSegment = { kind: "node", module: node.module, name: node.name };
+  const text = `${parent.text}/${formatSegment(segment, parent.schema?.module)}`;
+  return { path: [...parent.path, segment], text, schema: node };
+}
+
 function featureNote(schema: Schema, parent: DataSchemaNode | undefined, step: string): string {
   if (parent !== undefined && !isParentSchema(parent)) return "";
   const absence = whyAbsentByName(schema, parent, step.split("|")[0] ?? "");

@@ -33,6 +33,20 @@ export interface ConfigView {
    * To save time, a view may leave out the list entries that fail `isWanted`.
    */
   children(parent: Location, only?: DataSchemaNode, isWanted?: (entry: EntryNode) => boolean): readonly Location[];
+  /**
+   * At least the entries that have the key, or would have it with the `assumed` nodes. A view offers this if it serves
+   * many mappings, so that they share its indexes.
+   */
+  candidates?(search: EntrySearch, assumed?: readonly Location[]): readonly Location[];
+}
+
+export interface EntrySearch {
+  /** The same for all searches with this list and `keysOf`. */
+  readonly id: object;
+  /** Without keys. */
+  readonly list: Location;
+  readonly keysOf: (entry: Location, view: ConfigView) => readonly string[];
+  readonly key: string;
 }
 
 export interface ResourceItem {

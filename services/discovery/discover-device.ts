@@ -39,7 +39,8 @@ export function knownKinds(list: string | undefined, refusal: (message: string) 
   });
 }
 
-export async function discoverDevice(target: DiscoveryTarget, options: DiscoveryOptions): Promise<Findings> {
+export async function discoverDevice(target: DiscoveryTarget, given: DiscoveryOptions): Promise<Findings> {
+  const options: DiscoveryOptions = { ...given, prepared: new Map() };
   const { schema, desired, isSecret } = target;
   const { definition, kinds } = options;
   options.onStep?.("reading objects");

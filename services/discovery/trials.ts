@@ -1,6 +1,6 @@
 /** Takes the text of discovered documents through the reader and the first half of the put. */
 import { type Diagnostic, type Result, mapOk } from "../../model/diagnostic.ts";
-import { appendTo } from "../../model/grouped.ts";
+import { appendTo, getOrCreate } from "../../model/grouped.ts";
 import type { ValidationPolicy } from "../../model/validation/policy.ts";
 import type { DeviceQuirks } from "../../plan/device/device-quirks.ts";
 import { type InstanceTarget, type PreparedInstance, prepareInstances } from "../compile/prepare-instances.ts";
@@ -41,10 +41,14 @@ export interface DiscoveryTarget extends Omit<InstanceTarget, "desired" | "secre
   readonly unmanaged?: readonly string[] | undefined;
 }
 
+type Prepared = Result<readonly PreparedInstance[]>;
+
 export interface ProofOptions {
   /** That of the candidates which are no resource documents. */
   readonly definition?: DefinitionDocument | undefined;
   readonly providerConfigs?: ReadonlyMap<string, ProviderConfig>;
+  /** By their text, the documents that were read. Each round of one discovery reads most of them again. */
+  readonly prepared?: Map<string, Prepared>;
   /** Called between steps, so that the process can do other work. */
   readonly breathe: () => Promise<void>;
   /** Called at the start of each long step, with words for a progress line. */
@@ -81,14 +85,21 @@ export function readTrials(
   { device }: DiscoveryTarget,
   options: ProofOptions,
 ): Result<readonly Trial[]> {
-  const read = readServiceDocuments(name, documentText(candidate, name, [device]));
+  const text = documentText(candidate, name, [device]);
+  const prepare = (): Prepared => preparedText(name, text, options);
+  const prepared = options.prepared === undefined ? prepare() : getOrCreate(options.prepared, text, prepare);
+  return mapOk(prepared, (all) => all.map((each) => ({ candidate, name, source: name, prepared: each })));
+}
+
+function preparedText(name: string, text: string, options: ProofOptions): Prepared {
+  const read = readServiceDocuments(name, text);
   if (read.kind === "error") return read;
   const known = read.value.flatMap((instance) => {
     if (instance.kind !== "service") return [];
     const definition = instance.ownDefinition ?? options.definition;
     return definition === undefined ? [] : [[instance, { definition, document: "" }] as const];
   });
-  return mapOk(prepareInstances(known), (all) => all.map((prepared) => ({ candidate, name, source: name, prepared })));
+  return prepareInstances(known);
 }
 
 export function compileTrials(

@@ -5,10 +5,11 @@ import { formatSegment, parentPathText, segmentKey } from "../../model/path.ts";
 import { parseInstancePath } from "../../model/paths/parse-path.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import { schemaAlong } from "../../plan/schema-along.ts";
+import { EntryIndexes } from "../../resources/mapping/entry-indexes.ts";
 import type { Location } from "../../resources/mapping/location.ts";
 import { isUserOrdered, pathText } from "../../model/tree.ts";
 import type { Value } from "../../model/value.ts";
-import type { ConfigView, PresentNode } from "../../resources/mapping/mapping.ts";
+import type { ConfigView, EntrySearch, PresentNode } from "../../resources/mapping/mapping.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { DesiredDevice, DesiredItem } from "../desired-state.ts";
 import { itemValue } from "../ownership/draft/assert-yields.ts";
@@ -33,6 +34,7 @@ export class SubmissionView implements ConfigView {
   #storedChildren = new Map<string, readonly Location[]>();
   /** Each new entry of a list has the list's children found again, and parsing their paths is most of that work. */
   #parsed = new Map<string, Location | []>();
+  readonly #indexes = new EntryIndexes(this);
 
   constructor(
     schema: Schema,
@@ -71,10 +73,12 @@ export class SubmissionView implements ConfigView {
 
   #set(text: string, value: Value | undefined): void {
     this.#yielded.set(text, value);
+    this.#indexes.noteValue(text);
     for (let path = text; path !== "/" && !this.#isStored(path); path = parentPathText(path)) {
       if (this.#yieldedPaths.has(path)) break;
       this.#yieldedPaths.add(path);
       this.#children.delete(parentPathText(path));
+      this.#indexes.noteNode(path, (entry) => [this.#locate(entry)].flat()[0]);
     }
   }
 
@@ -106,11 +110,19 @@ export class SubmissionView implements ConfigView {
     return getOrCreate(lists, only?.id ?? "", () => this.#findChildren(parent, only));
   }
 
+  candidates(search: EntrySearch, assumed?: readonly Location[]): readonly Location[] {
+    return this.#indexes.candidates(search, assumed);
+  }
+
+  #locate(text: string): Location | [] {
+    return getOrCreate(this.#parsed, text, () => locate(this.#schema, text));
+  }
+
   #findChildren(parent: Location, only: DataSchemaNode | undefined): readonly Location[] {
     const list = only && formatSegment({ kind: "node", module: only.module, name: only.name }, parent.schema?.module);
     const prefix = `${parent.text}/${list === undefined ? "" : `${list}[`}`;
     const below = (paths: readonly string[]): readonly Location[] =>
-      childrenAmong(parent, paths).flatMap((text) => getOrCreate(this.#parsed, text, () => locate(this.#schema, text)));
+      childrenAmong(parent, paths).flatMap((text) => this.#locate(text));
     const stored = getOrCreate(this.#storedChildren, prefix, () =>
       below(
         SortedPaths.of(this.#items)

@@ -4,7 +4,23 @@ import type { VlanSpec } from "../../kinds/network.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { refuseRename } from "../../mapping/stated-names.ts";
 import { grouped } from "../../../model/grouped.ts";
-import { allVlans, instancesOf, isMacVrf, macVrfOf } from "./network.ts";
+import {
+  INSTANCE,
+  VLAN_LISTS,
+  allVlans,
+  inLists,
+  instancesOf,
+  isKnownVlan,
+  isMacVrf,
+  macVrfOf,
+  vlanEntriesNamed,
+  vlansWithId,
+} from "./network.ts";
+
+export const DOMAIN_LISTS = ["configuration", INSTANCE].map((each) => `${each}/bridge-domains/domain`);
+
+const domainsWithId = inLists(DOMAIN_LISTS, (domain) => [domain.value("vlan-id")]);
+const bridgesWithGateway = inLists([...VLAN_LISTS, ...DOMAIN_LISTS], (bridge) => [gatewayLeaf(bridge).value("")]);
 
 type Names = Pick<VlanSpec, "bridge" | "instance">;
 
@@ -28,8 +44,8 @@ export function refuseOtherNames({ root, spec }: ResourceRequest<Names>, vlan: C
 /** A new VLAN would renumber the one that has its name. In another switch, ports could not tell the two apart. */
 export function refuseTakenName({ root, spec }: ResourceRequest<Names>, id: number): void {
   if (spec.bridge === undefined) return;
-  for (const { node } of instancesOf(root)) {
-    const other = node.at("vlans/vlan", spec.bridge).value("vlan-id");
+  for (const vlan of vlanEntriesNamed(root, spec.bridge)) {
+    const other = vlan.value("vlan-id");
     if (other === undefined || other === String(id)) continue;
     root.refuse("InvalidArgument", "bridge", `${spec.bridge} is VLAN ${other}; give another name, or remove it first`);
   }
@@ -70,8 +86,20 @@ export function routableBridges(root: ConfigNode): ConfigNode[] {
   return [...vlans, ...domains.filter((each) => byId.get(each.value("vlan-id") ?? "")?.length === 1)];
 }
 
-/** The leaf that names the unit, in a VLAN or bridge domain of any instance. */
-export function gatewayLeafFor(root: ConfigNode, unit: string): ConfigNode | undefined {
-  const vlans = instancesOf(root).flatMap(({ node }) => node.entries("vlans/vlan"));
-  return [...vlans, ...domainsOf(root)].map(gatewayLeaf).find((leaf) => leaf.value("") === unit);
+/** The last of the `routableBridges` with this ID. */
+export function routableBridge(root: ConfigNode, id: number): ConfigNode | undefined {
+  const domains = domainsWithId(root, id);
+  return vlansWithId(root, id).at(-1) ?? (domains.length === 1 ? domains[0] : undefined);
+}
+
+/** It is one of the `routableBridges`, and has an ID. */
+export function isRoutable(root: ConfigNode, bridge: ConfigNode): boolean {
+  const id = bridge.number("vlan-id");
+  if (id === undefined) return false;
+  return bridge.name === "domain" ? routableBridge(root, id)?.text === bridge.text : isKnownVlan(root, bridge);
+}
+
+/** The VLAN or bridge domain that names the unit, in any instance. */
+export function bridgeOfGateway(root: ConfigNode, unit: string): ConfigNode | undefined {
+  return bridgesWithGateway(root, unit)[0];
 }

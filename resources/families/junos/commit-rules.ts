@@ -5,9 +5,10 @@
 import type { MappedChange } from "../../family.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { bundleOf } from "./kinds/lag.ts";
-import { INSTANCE, VLAN } from "./network.ts";
+import { INSTANCE, VLAN_LISTS, inLists } from "./network.ts";
 import { statementText, unitName } from "./reading.ts";
 import { SWITCHING } from "./switchport.ts";
+import { memberEntries } from "./unit-references.ts";
 
 interface Added {
   readonly root: ConfigNode;
@@ -90,20 +91,22 @@ function notWithMinimumLinks({ above }: Added): ConfigNode[] {
   return [options.at("minimum-bandwidth"), ...(speed.value("") === "mixed" ? [speed] : [])];
 }
 
+const entriesInVlans = inLists(
+  VLAN_LISTS.map((list) => `${list}/interface`),
+  ({ key }) => [unitName(key)],
+);
+
 function inVlans(added: Added): ConfigNode[] {
-  const inInstances = added.root.entriesWith(INSTANCE, "vlans").flatMap((instance) => instance.entries("vlans/vlan"));
-  return unitEntries(added, [...added.root.entries(VLAN), ...inInstances]);
+  return entriesInVlans(added.root, unitOf(added));
 }
 
 function inSwitches(added: Added): ConfigNode[] {
-  const isSwitch = (instance: ConfigNode): boolean => instance.value("instance-type") === "virtual-switch";
-  return unitEntries(added, added.root.entries(INSTANCE).filter(isSwitch));
+  const entries = memberEntries(added.root, unitOf(added));
+  return entries.filter(({ parent }) => parent.value("instance-type") === "virtual-switch");
 }
 
-/** The entries with which these VLANs or instances list the unit. */
-function unitEntries({ above }: Added, holders: readonly ConfigNode[]): ConfigNode[] {
-  const unit = `${above("interface").key}.${above("unit").key}`;
-  return holders.flatMap((holder) => holder.entries("interface")).filter(({ key }) => unitName(key) === unit);
+function unitOf({ above }: Added): string {
+  return `${above("interface").key}.${above("unit").key}`;
 }
 
 function bridgeDomains({ root }: Added): ConfigNode[] {

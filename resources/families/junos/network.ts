@@ -1,4 +1,5 @@
-import type { ConfigNode } from "../../mapping/config-node.ts";
+import type { ConfigNode, EntryKeys } from "../../mapping/config-node.ts";
+import type { Scalar } from "../../mapping/location.ts";
 import { grouped } from "../../../model/grouped.ts";
 import { splitName } from "../../kinds/interface.ts";
 
@@ -39,9 +40,8 @@ export function isVrf(instance: ConfigNode): boolean {
 }
 
 export function requireVlans(root: ConfigNode, ids: readonly number[]): ConfigNode[] {
-  const byId = new Map(allVlans(root).map((each) => [Number(each.value("vlan-id")), each]));
   return ids.flatMap((id) => {
-    const vlan = byId.get(id);
+    const vlan = vlansWithId(root, id).at(-1);
     if (vlan === undefined) root.at(VLAN).waitFor(`VLAN ${String(id)}`);
     vlan?.dependOn("vlan-id");
     return vlan ?? [];
@@ -81,13 +81,49 @@ export function allVlans(root: ConfigNode): ConfigNode[] {
   ];
 }
 
+/** In the default switch, and in routing instances. */
+export const VLAN_LISTS = [VLAN, `${INSTANCE}/vlans/vlan`];
+
+/** The same keys for the entries of several lists. */
+export function inLists(
+  lists: readonly string[],
+  keysOf: EntryKeys["keysOf"],
+): (root: ConfigNode, key: Scalar) => ConfigNode[] {
+  const indexes = lists.map((list) => ({ list, keysOf }));
+  return (root, key) => indexes.flatMap((index) => root.entriesBy(index, key));
+}
+
+const entriesWithId = inLists(VLAN_LISTS, (vlan) => [vlan.value("vlan-id") ?? ""]);
+export const vlanEntriesNamed = inLists(VLAN_LISTS, ({ key }) => [key]);
+
+function isInSwitch(vlan: ConfigNode): boolean {
+  return macVrfOf(vlan) === undefined || isMacVrf(vlan.parent.parent);
+}
+
+/** It is one of `allVlans`. */
+export function isKnownVlan(root: ConfigNode, vlan: ConfigNode): boolean {
+  if (macVrfOf(vlan) === undefined) return true;
+  const isAlone = (all: readonly ConfigNode[]): boolean => all.filter(isInSwitch).length === 1;
+  return (
+    isInSwitch(vlan) &&
+    isAlone(entriesWithId(root, vlan.value("vlan-id") ?? "")) &&
+    isAlone(vlanEntriesNamed(root, vlan.key))
+  );
+}
+
+/** Those of `allVlans`. */
+export function vlansWithId(root: ConfigNode, id: number): ConfigNode[] {
+  return entriesWithId(root, id).filter((each) => isKnownVlan(root, each));
+}
+
 export function vlanNamed(root: ConfigNode, name: string): ConfigNode {
   const own = root.at(VLAN, name);
-  return own.exists() || /^\d/u.test(name) ? own : (allVlans(root).find(({ key }) => key === name) ?? own);
+  if (own.exists() || /^\d/u.test(name)) return own;
+  return vlanEntriesNamed(root, name).find((each) => isKnownVlan(root, each)) ?? own;
 }
 
 export function findVlan(root: ConfigNode, id: number): ConfigNode | undefined {
-  return allVlans(root).find((each) => each.value("vlan-id") === String(id));
+  return vlansWithId(root, id)[0];
 }
 
 /** The name of a VLAN's MAC-VRF. Undefined in the default switch. */

@@ -12,7 +12,7 @@ import {
 import { parseVlans } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { deletedList, editEntries, editTrunk, trunkOf } from "../../mapping/trunk-vlans.ts";
-import { INSTANCE, allVlans, isMacVrf, macVrfOf, requireVlans, vlanNamed } from "./network.ts";
+import { INSTANCE, allVlans, isMacVrf, macVrfOf, requireVlans, vlanNamed, vlansWithId } from "./network.ts";
 import { keysOf, unitName, unknownStatement } from "./reading.ts";
 import { releaseUnit } from "./unit-references.ts";
 
@@ -155,17 +155,18 @@ export function removeFactoryUnit(root: ConfigNode, port: ConfigNode, unit: Conf
   return isFactory;
 }
 
+/** For more, reading the device's VLANs once is faster than looking for each. */
+const MANY_VLANS = 100;
+
 /** The MAC-VRFs of a switchport's VLANs, with undefined for the default switch. */
 export function switchesOf(root: ConfigNode, switchport: Switchport | undefined): (string | undefined)[] {
   if (switchport === undefined || !root.entries(INSTANCE).some(isMacVrf)) return [];
   const ids = new Set(carriedVlans(switchport));
-  return [
-    ...new Set(
-      allVlans(root)
-        .filter((vlan) => ids.has(vlan.number("vlan-id") ?? 0))
-        .map(macVrfOf),
-    ),
-  ];
+  const vlans =
+    ids.size > MANY_VLANS
+      ? allVlans(root).filter((vlan) => ids.has(vlan.number("vlan-id") ?? 0))
+      : [...ids].flatMap((id) => vlansWithId(root, id));
+  return [...new Set(vlans.map(macVrfOf))];
 }
 
 /** A unit is switched in one instance. `present` is its entry in any. */

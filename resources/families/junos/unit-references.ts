@@ -1,10 +1,14 @@
 /** Statements outside `interfaces` that refer to a port's unit 0. The modules do not declare these references. */
 import type { ConfigNode } from "../../mapping/config-node.ts";
+import { INSTANCE, inLists } from "./network.ts";
 import { statementText, unitName } from "./reading.ts";
 
 const SPANNING_TREE = /^(?:stp|rstp|mstp|vstp)$/u;
 const ROUTING = /^(?:ospf3?|isis|pim|ldp)$/u;
 const UNRELATED = /^(?:interfaces|groups|policy-options|firewall|system)$/u;
+
+/** The entries with which routing instances list the unit. */
+export const memberEntries = inLists([`${INSTANCE}/interface`], ({ key }) => [unitName(key)]);
 
 /** Junos refuses a commit with spanning tree on a port that does not switch. */
 export function leaveSpanningTree(root: ConfigNode, port: string): void {

@@ -2,7 +2,7 @@
 import type { Bridge, ResourceRequest } from "../../family.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { refuseRename } from "../../mapping/stated-names.ts";
-import { INSTANCE, Instances, bridgeName, claimedId, configuredId, isBridge } from "./network.ts";
+import { INSTANCE, Instances, bridgeName, claimedId, configuredId, isBridge, statedBridges } from "./network.ts";
 
 export const NO_INSTANCE = { instance: "an SR Linux MAC-VRF is the bridge itself; give bridge" };
 
@@ -19,7 +19,7 @@ export function bridgesOf(root: ConfigNode): Bridge[] {
 
 /** `found` names a MAC-VRF that is the VLAN already, although the resource's own object does not exist. */
 export function bridgeFor({ root, spec, present, previous }: Request, id: number, found?: string): ConfigNode {
-  const statedElsewhere = [...root.bridgeIds].find(([name, vlan]) => vlan === id && name !== spec.bridge)?.[0];
+  const statedElsewhere = statedBridges(root, id).find((name) => name !== spec.bridge);
   const known = present?.spec?.bridge ?? found ?? statedElsewhere;
   refuseRename(root, "bridge", { stated: spec.bridge, present: known });
   const bridge = root.at(INSTANCE, known ?? spec.bridge ?? bridgeName(id));

@@ -1,7 +1,8 @@
 /** Network instances: VRFs, and MAC-VRFs as VLANs. */
-import { appendTo } from "../../../model/grouped.ts";
+import { appendTo, getOrCreate } from "../../../model/grouped.ts";
 import { splitName } from "../../kinds/interface.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
+import type { ConfigNode, EntryKeys } from "../../mapping/config-node.ts";
+import type { BridgeIds } from "../../mapping/mapping.ts";
 import { common } from "../../mapping/common-value.ts";
 
 export const INSTANCE = "srl_nokia-network-instance:network-instance";
@@ -56,39 +57,85 @@ interface Member {
   readonly entry: ConfigNode;
 }
 
+/** The members of either the MAC-VRFs or the other network instances, by the name of their subinterface. */
+class Members {
+  readonly #root: ConfigNode;
+  readonly #index: EntryKeys;
+
+  constructor(root: ConfigNode, index: EntryKeys) {
+    this.#root = root;
+    this.#index = index;
+  }
+
+  get(subinterface: string): Member | undefined {
+    const entry = this.#root.entriesBy(this.#index, subinterface).at(-1);
+    return entry && { instance: entry.parent, entry };
+  }
+
+  has(subinterface: string): boolean {
+    return this.get(subinterface) !== undefined;
+  }
+}
+
+const ROUTED_MEMBERS: EntryKeys = {
+  list: `${INSTANCE}/interface`,
+  keysOf: (entry) => (isBridge(entry.parent) ? [] : [referredName(entry)]),
+};
+const BRIDGED_MEMBERS: EntryKeys = {
+  list: `${INSTANCE}/interface`,
+  keysOf: (entry) => (isBridge(entry.parent) ? [referredName(entry)] : []),
+};
+const BRIDGES_BY_ID: EntryKeys = {
+  list: INSTANCE,
+  keysOf: (instance, root) => (isBridge(instance) ? [configuredId(root, instance)] : []),
+};
+
+const statedNames = new WeakMap<BridgeIds, ReadonlyMap<number, readonly string[]>>();
+
+/** The MAC-VRFs to which documents give this ID. */
+export function statedBridges({ bridgeIds }: ConfigNode, id: number): readonly string[] {
+  const byId = getOrCreate(statedNames, bridgeIds, () => {
+    const names = new Map<number, string[]>();
+    for (const [name, vlan] of bridgeIds) appendTo(names, vlan, name);
+    return names;
+  });
+  return byId.get(id) ?? [];
+}
+
 /** Which subinterface is in which network instance, and which MAC-VRF is which VLAN. */
 export class Instances {
-  readonly routed = new Map<string, Member>();
-  readonly bridged = new Map<string, Member>();
-  readonly bridges: ConfigNode[] = [];
+  readonly routed: Members;
+  readonly bridged: Members;
   readonly #root: ConfigNode;
-  readonly #ids = new Map<string, number>();
-  readonly #claims = new Map<number, string[]>();
+  readonly #claims = new Map<number, readonly string[]>();
+  readonly #ids = new Map<string, number | undefined>();
 
   constructor(root: ConfigNode) {
     this.#root = root;
-    for (const instance of root.entries(INSTANCE)) {
-      const entries = instance.entries("interface");
-      const members = isBridge(instance) ? this.bridged : this.routed;
-      for (const entry of entries) members.set(referredName(entry), { instance, entry });
-      if (members === this.routed) continue;
-      this.bridges.push(instance);
-      const id = claimedId(root, instance);
-      if (id === undefined) continue;
-      this.#ids.set(instance.key, id);
-      appendTo(this.#claims, id, instance.key);
-    }
+    this.routed = new Members(root, ROUTED_MEMBERS);
+    this.bridged = new Members(root, BRIDGED_MEMBERS);
+  }
+
+  get bridges(): ConfigNode[] {
+    return this.#root.entries(INSTANCE).filter(isBridge);
+  }
+
+  #claimants(id: number): readonly string[] {
+    const root = this.#root;
+    const stated = statedBridges(root, id).map((name) => root.at(INSTANCE, name));
+    const all = [...root.entriesBy(BRIDGES_BY_ID, id), ...stated.filter((each) => this.claimOf(each) === id)];
+    return [...new Set(all.map(({ key }) => key))];
   }
 
   /** The MAC-VRFs that may be this VLAN. */
   candidates(id: number): readonly string[] {
-    const claims = this.#claims.get(id) ?? [];
+    const claims = getOrCreate(this.#claims, id, () => this.#claimants(id));
     return claims.length > 1 && this.#root.at(INSTANCE, bridgeName(id)).exists() ? [bridgeName(id)] : claims;
   }
 
   /** Other MAC-VRFs may claim the same ID. */
   claimOf(bridge: ConfigNode): number | undefined {
-    return this.#ids.get(bridge.key);
+    return getOrCreate(this.#ids, bridge.key, () => (isBridge(bridge) ? claimedId(this.#root, bridge) : undefined));
   }
 
   withoutId(): ConfigNode[] {

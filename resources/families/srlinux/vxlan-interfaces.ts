@@ -1,11 +1,16 @@
 /** Finds and names the VXLAN interfaces. */
 import type { EvpnSpec } from "../../kinds/evpn.ts";
 import { splitName } from "../../kinds/interface.ts";
-import type { ConfigNode } from "../../mapping/config-node.ts";
+import type { ConfigNode, EntryKeys } from "../../mapping/config-node.ts";
 import { INSTANCE, claimedId, isBridge } from "./network.ts";
 
 export const TUNNEL = "srl_nokia-tunnel-interfaces:tunnel-interface";
 export const USUAL_TUNNEL = "vxlan0";
+
+const INTERFACES_BY_VNI: EntryKeys = {
+  list: `${TUNNEL}/vxlan-interface`,
+  keysOf: (each) => [each.number("ingress/vni")],
+};
 
 export function tunnelOf(root: ConfigNode): ConfigNode {
   return root.entries(TUNNEL)[0] ?? root.at(TUNNEL, USUAL_TUNNEL);
@@ -25,7 +30,7 @@ export function newInterface(root: ConfigNode, spec: EvpnSpec, stated: string | 
   const wanted = stated ?? usualInterface(root, spec.vni);
   const { port, unit } = splitName(wanted);
   const tunnel = root.at(TUNNEL, port);
-  const same = tunnel.entries("vxlan-interface").find((each) => each.number("ingress/vni") === spec.vni);
+  const same = root.entriesBy(INTERFACES_BY_VNI, spec.vni).find(({ parent }) => parent.text === tunnel.text);
   if (same !== undefined) return `${port}.${same.key}`;
   let index = stated !== undefined && vxlanOf(root, stated).exists() ? indexOfCopy(root, spec, stated) : unit;
   while (tunnel.at("vxlan-interface", index).exists()) index += 1;

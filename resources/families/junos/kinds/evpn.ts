@@ -3,7 +3,7 @@ import { type Capability, type ResourceRequest, type Unread, ownedNodesOnly } fr
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { DIRECTIONS } from "../../../kinds/bgp.ts";
 import { type EvpnSpec, evpnKind } from "../../../kinds/evpn.ts";
-import { INSTANCE, allVlans, findVlan, isMacVrf, macVrfOf, routingInstance } from "../network.ts";
+import { INSTANCE, VLAN_LISTS, allVlans, findVlan, inLists, isMacVrf, macVrfOf, routingInstance } from "../network.ts";
 import { type Read, inGroups, inheritedFrom } from "../reading.ts";
 import { checked, obstacles } from "../../../mapping/whole-objects.ts";
 import { community, plainCommunity, setTarget, shareCommunity, targetOf } from "./vrf.ts";
@@ -13,6 +13,7 @@ import { refuseUsedVni } from "../../../mapping/fabric-objects.ts";
 import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 import { withNames } from "../../../mapping/stated-names.ts";
 import {
+  DOMAIN_LISTS,
   awaitMacVrf,
   isVlanBased,
   refuseOtherNames,
@@ -36,6 +37,7 @@ import { strandedPort } from "../remnants.ts";
 
 const DOMAINS = "bridge-domains";
 const ROUTES = "protocols/evpn/ip-prefix-routes";
+const VNI_LIST = "protocols/evpn/extended-vni-list";
 const SYMMETRIC = "protocols/evpn/irb-symmetric-routing";
 
 type Request = ResourceRequest<EvpnSpec>;
@@ -45,14 +47,25 @@ function switchOf(root: ConfigNode, vlan: ConfigNode): ConfigNode {
   return name === undefined ? root.at("configuration") : root.at(INSTANCE, name);
 }
 
-function carries(instance: ConfigNode, vni: number): boolean {
-  const ranges = instance.values("protocols/evpn/extended-vni-list");
+const RANGE = "range";
+
+/** By their instance and their one VNI, or else `RANGE`. */
+const vniListEntries = inLists([`configuration/${VNI_LIST}`, `${INSTANCE}/${VNI_LIST}`], ({ parent, key }) => [
+  `${parent.text} ${/^[1-9]\d*$/u.test(key) ? key : RANGE}`,
+]);
+
+function listedVnis(root: ConfigNode, instance: ConfigNode, vni: number | typeof RANGE): string[] {
+  return vniListEntries(root, `${instance.at("protocols/evpn").text} ${String(vni)}`).map(({ key }) => key);
+}
+
+function carries(root: ConfigNode, instance: ConfigNode, vni: number): boolean {
+  if (instance.value("protocols/evpn/encapsulation") !== "vxlan") return false;
   const covers = (text: string): boolean =>
     text === "all" || (portRange(text).from <= vni && vni <= portRange(text).to);
-  return (
-    instance.value("protocols/evpn/encapsulation") === "vxlan" &&
-    (ranges.length === 0 ? isMacVrf(instance) : ranges.some(covers))
-  );
+  if (listedVnis(root, instance, vni).length > 0) return true;
+  if (!isMacVrf(instance)) return listedVnis(root, instance, RANGE).some(covers);
+  const ranges = instance.values(VNI_LIST);
+  return ranges.length === 0 || ranges.some(covers);
 }
 
 function vniTarget(instance: ConfigNode, vni: number): ConfigNode {
@@ -78,6 +91,23 @@ function vniLeafs(root: ConfigNode): VniLeaf[] {
       ),
     ])
     .filter(({ leaf }) => leaf.exists());
+}
+
+const VNI_HOLDERS = [...VLAN_LISTS, ...DOMAIN_LISTS, INSTANCE];
+const IN_GROUPS = ["configuration", ...VNI_HOLDERS].map((list) =>
+  list.replace(/^configuration/u, "configuration/groups"),
+);
+
+/** Also in the groups that are not applied. */
+const holdersOfVni = inLists([...VNI_HOLDERS, ...IN_GROUPS], vnisOf);
+
+function vnisOf(holder: ConfigNode): (number | undefined)[] {
+  return [holder.number("vxlan/vni"), holder.number(`${ROUTES}/vni`)];
+}
+
+/** Saves the search for all `vniLeafs` in the usual case. */
+function mayHaveOtherUse(root: ConfigNode, vni: number, own: ConfigNode): boolean {
+  return vnisOf(root.at("configuration")).includes(vni) || holdersOfVni(root, vni).some(({ key }) => key !== own.key);
 }
 
 export const evpnCapability: Capability<EvpnSpec> = {
@@ -109,9 +139,10 @@ export const evpnCapability: Capability<EvpnSpec> = {
   ensure(request) {
     const { root, spec } = request;
     const own = spec.vlan === undefined ? setRouted(request) : setBridged(request, spec.vlan);
+    const leafs = mayHaveOtherUse(root, spec.vni, own) ? vniLeafs(root) : [];
     refuseUsedVni(
       request,
-      vniLeafs(root).map(({ holder, leaf }) => ({ name: holder.key, vni: leaf.number("") })),
+      leafs.map(({ holder, leaf }) => ({ name: holder.key, vni: leaf.number("") })),
       own.key,
     );
   },
@@ -143,7 +174,7 @@ function readBridged(root: ConfigNode, vlan: ConfigNode, vni: number): Read<Evpn
     routeDistinguisher,
   } as const;
   const obstacle = obstacles(
-    !carries(instance, vni) && "EVPN does not carry its VNI",
+    !carries(root, instance, vni) && "EVPN does not carry its VNI",
     isBased && options.exists() && "it has vni-options",
     inheritedFrom(root, vlan, ["vxlan"]),
   );
@@ -247,7 +278,7 @@ function setMacVrf({ root, spec, existing, previous }: Request, instance: Config
     if (rd !== undefined) shareCommunity(instance.for("routeDistinguisher"), RD, community(rd));
     else instance.keepPresent(RD);
   }
-  if (instance.exists() && !carries(instance, spec.vni)) instance.carry("protocols/evpn/extended-vni-list", spec.vni);
+  if (instance.exists() && !carries(root, instance, spec.vni)) instance.carry(VNI_LIST, spec.vni);
   for (const direction of DIRECTIONS) {
     const [field, target] = [`${direction}Target`, spec[`${direction}Target`]];
     if (target !== undefined)
@@ -256,8 +287,8 @@ function setMacVrf({ root, spec, existing, previous }: Request, instance: Config
 }
 
 function setVniOptions({ root, spec }: Request, instance: ConfigNode): void {
-  const list = instance.for("vni").at("protocols/evpn/extended-vni-list");
-  if (!carries(instance, spec.vni) || list.values().includes(String(spec.vni))) list.set("", spec.vni);
+  const list = instance.for("vni").at(VNI_LIST);
+  if (!carries(root, instance, spec.vni) || listedVnis(root, instance, spec.vni).length > 0) list.set("", spec.vni);
   if (spec.routeDistinguisher !== undefined)
     root.refuse(
       "UnsupportedField",

@@ -29,7 +29,7 @@ import {
   warnOfInheritedFields,
   withInherited,
 } from "../inherited-port-fields.ts";
-import { gatewayLeaf, gatewayLeafFor, routableBridges } from "../bridge.ts";
+import { bridgeOfGateway, gatewayLeaf, isRoutable, routableBridge, routableBridges } from "../bridge.ts";
 import { INSTANCE, INTERFACE, VLAN, isVrf, routingInstance } from "../network.ts";
 import {
   type Read,
@@ -54,7 +54,7 @@ import {
   setSwitchport,
   switchesOf,
 } from "../switchport.ts";
-import { leaveSpanningTree, warnOfProtocols } from "../unit-references.ts";
+import { leaveSpanningTree, memberEntries, warnOfProtocols } from "../unit-references.ts";
 import { bundleOf } from "./lag.ts";
 import { onlyInGroups } from "../system.ts";
 
@@ -132,7 +132,7 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
         leaveSpanningTree(root, name);
     }
     if (spec.switchport !== undefined || spec.vrf !== undefined) setVrf(request);
-    if (spec.switchport !== undefined) joinMacVrf(request, instancesByUnit(root).get(unitName(spec.name)));
+    if (spec.switchport !== undefined) joinMacVrf(request, membershipOf(root, unitName(spec.name)));
     if (!isRouted(spec)) return;
     // Switches ship with this family on every port, and it excludes all others.
     if (number === 0) unit.toggle(SWITCHING, false, "name");
@@ -181,6 +181,11 @@ function instancesByUnit(root: ConfigNode): References["instances"] {
       .entries(INSTANCE)
       .flatMap((instance) => instance.entries("interface").map((entry) => [unitName(entry.key), { instance, entry }])),
   );
+}
+
+function membershipOf(root: ConfigNode, unit: string): Readonly<Record<"instance" | "entry", ConfigNode>> | undefined {
+  const entry = memberEntries(root, unit).at(-1);
+  return entry && { instance: entry.parent, entry };
 }
 
 /** A port that inherits any of these gets no implied mode or VLANs. */
@@ -372,12 +377,10 @@ function setUnit(port: ConfigNode, unit: ConfigNode, request: Request): void {
 
 /** Without `vlan`, a unit stays in a bridge that no ID identifies. */
 function setGateway({ root, spec, previous }: Request, id: number): void {
-  const bridges = routableBridges(root.for("vlan"));
-  const wanted = bridges.filter((each) => each.number("vlan-id") === id).at(-1);
-  const present = gatewayLeafFor(root.for("vlan"), spec.name);
-  const hasId = bridges.some(
-    (each) => gatewayLeaf(each).text === present?.text && each.number("vlan-id") !== undefined,
-  );
+  const wanted = routableBridge(root.for("vlan"), id);
+  const bridge = bridgeOfGateway(root.for("vlan"), spec.name);
+  const present = bridge && gatewayLeaf(bridge);
+  const hasId = bridge !== undefined && isRoutable(root, bridge);
   if (present !== undefined && !hasId && (spec.vlan ?? previous?.vlan) === undefined) {
     present.keepPresent("");
     return;
@@ -437,7 +440,7 @@ function setUnitMtu(port: ConfigNode, unit: ConfigNode, mtu: number, { root, spe
 /** A unit is in one instance. */
 function setVrf({ root, spec, present: object }: Request): void {
   const name = unitName(spec.name);
-  const present = instancesByUnit(root).get(name);
+  const present = membershipOf(root, name);
   if (present !== undefined && present.instance.key !== spec.vrf && (spec.vrf !== undefined || isVrf(present.instance)))
     present.entry.for("vrf").remove();
   if (spec.vrf === undefined) return;
@@ -445,8 +448,9 @@ function setVrf({ root, spec, present: object }: Request): void {
   if (object?.spec !== undefined && before !== spec.vrf)
     warnOfProtocols(before === undefined ? root.at("configuration") : root.at(INSTANCE, before), name);
   const instance = routingInstance(root, spec.vrf);
+  const listed = memberEntries(root, name).find(({ parent }) => parent.text === instance.text);
   instance
-    .at("interface", instance.spelledKey("interface", name, unitName))
+    .at("interface", listed?.key ?? name)
     .share()
     .item();
 }

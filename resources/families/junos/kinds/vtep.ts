@@ -20,7 +20,7 @@ const ENCAPSULATION = "configuration/protocols/evpn/encapsulation";
 export const vtepCapability: Capability<VtepSpec> = {
   version: 2,
   read({ root }) {
-    const [source] = sourceLeafs(root);
+    const source = sourceLeaf(root);
     const reason = inheritedFrom(root, root.at(SWITCH), ["vtep-source-interface"]);
     if (reason !== undefined) return [{ name: "", nodes: inGroups(root, root.at(SWITCH)), reason }];
     return source === undefined
@@ -68,6 +68,18 @@ function sourceLeafs(root: ConfigNode): ConfigNode[] {
   return [recordedSource(root), ...switches.map((each) => each.at(SOURCE))].filter((leaf) => leaf.exists());
 }
 
+/** The first of `sourceLeafs`. It reads no MAC-VRF unless the source is in one. */
+function sourceLeaf(root: ConfigNode): ConfigNode | undefined {
+  const own = [recordedSource(root), root.at(SWITCH).at(SOURCE)].find((leaf) => leaf.exists());
+  return (
+    own ??
+    root
+      .entries(INSTANCE)
+      .find((each) => isMacVrf(each) && each.exists(SOURCE))
+      ?.at(SOURCE)
+  );
+}
+
 /** That of the MAC-VRF in which the document's notation has the source. */
 function notedSourceLeaf(root: ConfigNode): ConfigNode | undefined {
   return root
@@ -104,13 +116,13 @@ export function addressOf(root: ConfigNode, name: string): string | undefined {
 }
 
 export function hasVtep(root: ConfigNode): boolean {
-  return sourceLeafs(root).length > 0;
+  return sourceLeaf(root) !== undefined;
 }
 
 /** Gives the source interface. */
 export function requireVtep(root: ConfigNode): string | undefined {
   const inSwitch = root.at(SWITCH).at(SOURCE);
-  const [source = inSwitch] = sourceLeafs(root);
+  const source = sourceLeaf(root) ?? inSwitch;
   if (source.exists() && source.text === inSwitch.text)
     root
       .at("configuration")

@@ -1,6 +1,6 @@
 /** Each VNI is a VXLAN interface of a MAC-VRF or IP-VRF. The source is always `system0.0`. */
 import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
-import type { ConfigNode } from "../../../mapping/config-node.ts";
+import type { ConfigNode, EntryKeys } from "../../../mapping/config-node.ts";
 import { type EvpnSpec, type VtepSpec, evpnKind } from "../../../kinds/evpn.ts";
 import { INSTANCE, Instances, ambiguity, bridgeName, isBridge, networkInstance, subinterfaceOf } from "../network.ts";
 import { NO_INSTANCE, bridgeFor, hasLostBridge, refuseReplacement } from "../bridge.ts";
@@ -18,6 +18,18 @@ import { TUNNEL, USUAL_TUNNEL, newInterface, tunnelOf, usualInterface, vxlanOf }
 const EVPN = "protocols/bgp-evpn/bgp-instance";
 const VPN = "protocols/bgp-vpn/bgp-instance";
 const SOURCE = "system0";
+
+const NO_EVI = "none";
+
+const INSTANCES_BY_VNI: EntryKeys = {
+  list: INSTANCE,
+  keysOf: (instance, root) =>
+    instance.values("vxlan-interface").map((name) => vxlanOf(root, name).number("ingress/vni")),
+};
+const INSTANCES_BY_EVI: EntryKeys = {
+  list: INSTANCE,
+  keysOf: (instance) => instance.entries(EVPN).map((each) => each.number("evi") ?? NO_EVI),
+};
 
 export const vtepCapability: Capability<VtepSpec> = {
   read({ root }) {
@@ -59,16 +71,8 @@ export const evpnCapability: Capability<EvpnSpec> = {
     if (spec.service === "vlan-aware")
       root.refuse("UnsupportedField", "service", "an SR Linux MAC-VRF has one VLAN; omit service");
     const instance = spec.vlan === undefined ? networkInstance(root, spec.vrf) : bridgeOf(request, spec.vlan);
-    const others = root.entries(INSTANCE).filter(({ key }) => key !== instance.key);
-    refuseUsedVni(
-      request,
-      others.flatMap((each) =>
-        each
-          .values("vxlan-interface")
-          .map((name) => ({ name: each.key, vni: vxlanOf(root, name).number("ingress/vni") })),
-      ),
-      instance.key,
-    );
+    const users = root.entriesBy(INSTANCES_BY_VNI, spec.vni).map(({ key }) => ({ name: key, vni: spec.vni }));
+    refuseUsedVni(request, users, instance.key);
     if (instance.entries(EVPN).length > 1)
       root.refuse("InvalidArgument", "vni", `${instance.key} has two EVPN instances; use a Native resource`);
     const { vxlanInterface } = evpnLayout.parse(request.layout);
@@ -86,7 +90,7 @@ export const evpnCapability: Capability<EvpnSpec> = {
     const [evpn, vpn] = [instance.at(EVPN, id).create("subtree"), instance.at(VPN, id).share()];
     const evi =
       spec.evi ?? (existing && previous?.evi === undefined ? evpn.number("evi") : undefined) ?? defaultEvi(spec);
-    const rival = others.find((each) => each.entries(EVPN).some((one) => one.number("evi") === evi));
+    const rival = root.entriesBy(INSTANCES_BY_EVI, evi ?? NO_EVI).find(({ key }) => key !== instance.key);
     if (evi === undefined || rival !== undefined)
       root.refuse(
         "InvalidArgument",

@@ -1,7 +1,7 @@
 import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { type InterfaceSpec, carriedVlans, ianaTypeOf, isRouted, splitName, tagOf } from "../../../kinds/interface.ts";
-import type { ConfigNode } from "../../../mapping/config-node.ts";
+import type { ConfigNode, EntryKeys } from "../../../mapping/config-node.ts";
 import {
   markPrimary,
   primaryFirst,
@@ -59,9 +59,7 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
       onlyBridged(port.for("switchport"), bridged ?? [], new Instances(root));
     new PortMtu(root, port).set(request, bridged ?? []);
     if (!isRouted(spec) && !isUnnumbered(port, request)) return;
-    const switched =
-      isTagging(port) && (unit > 0 || subinterface.exists()) ? [subinterface] : port.entries("subinterface");
-    if (switched.some(isBridged))
+    if (isSwitched(root, port, subinterface))
       root.refuse("InvalidArgument", "name", `${spec.name} is a switchport; delete its bridged subinterface first`);
     // With tagging, subinterface 0 would need a tag.
     if (unit === 0 && previous?.switchport?.mode === "trunk" && port.entries("subinterface").length === 0)
@@ -204,6 +202,18 @@ function routing(
     ipv6: active(subinterface.at("ipv6")),
     vrf: instance && vrfOf(instance),
   };
+}
+
+const BRIDGED_BY_PORT: EntryKeys = {
+  list: `${INTERFACE}/subinterface`,
+  keysOf: (subinterface) => (isBridged(subinterface) ? [subinterface.parent.key] : []),
+};
+
+/** Without tagging, any bridged subinterface takes the whole port. An IRB port may have thousands of others. */
+function isSwitched(root: ConfigNode, port: ConfigNode, subinterface: ConfigNode): boolean {
+  const isFirst = subinterface.key === "0";
+  if (isTagging(port) && (!isFirst || subinterface.exists())) return isBridged(subinterface);
+  return isFirst ? port.entries("subinterface").some(isBridged) : root.entriesBy(BRIDGED_BY_PORT, port.key).length > 0;
 }
 
 function setVlan(port: ConfigNode, { root, spec, existing, previous, layout }: ResourceRequest<InterfaceSpec>): void {
