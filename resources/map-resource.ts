@@ -9,6 +9,7 @@ import { mappedChange } from "./mapping/added-nodes.ts";
 import { ConfigNode } from "./mapping/config-node.ts";
 import type { Kind } from "./kinds/kind.ts";
 import { type Mapping, type MappingOutput, newMapping } from "./mapping/mapping.ts";
+import { storedNodes } from "./mapping/stored-nodes.ts";
 import type { ResourceError } from "./mapping/errors.ts";
 
 export interface Resource {
@@ -60,10 +61,11 @@ export function mapResource(
   if (resource.kind !== NATIVE) family.refuseCommitFailures?.(mappedChange(mapping));
   const unlisted = unlistedNodes(mapping);
   if (exclusive === true) watchLists(resource.replaced ?? [], { kind, capability, request, mapping, objects });
+  const stored = storedNodes(mapping);
   return {
     ...mapping,
-    items: [...mapping.items, ...unlisted],
-    errors: distinct(mapping.errors),
+    items: [...stored.items, ...unlisted],
+    errors: distinct(mapping.errors.length > 0 ? mapping.errors : stored.errors),
     staysDisabled: staysDisabled(kind, spec, existing),
   };
 }
