@@ -13,9 +13,7 @@ import { type Children, type DataNode, type DataTree, hasChildren, segmentOf } f
 import { type ValidationFinding, validateTree } from "../../model/validation/validate-tree.ts";
 import { linesOf } from "../../plan/cli/access/session-guard.ts";
 import { type PlacedLine, nestedText, pathOf } from "../../plan/cli/placed-lines.ts";
-import { missingTargets } from "../../plan/cli/references.ts";
 import type { Roles } from "../../plan/device/profile/cli-roles.ts";
-import { lostValues } from "../../plan/order/dangling-references.ts";
 import { leafInstances } from "../../plan/order/leaf-instances.ts";
 import { SchemaReferences, type SoftReference, type ValueSchema } from "../../plan/order/schema-references.ts";
 import { pathSegments, stepOf } from "../../model/paths/path-text.ts";
@@ -23,7 +21,8 @@ import { ConfigChange } from "../../resources/effects/config-change.ts";
 import type { ModelFamily } from "../../resources/family.ts";
 import type { Referrers } from "../../services/ownership/checks/referrers.ts";
 import type { DeviceDraft } from "../../services/ownership/draft/device-draft.ts";
-import { ReferenceIndex, unknownUses } from "../../services/references/reference-index.ts";
+import { unknownUses } from "../../services/references/breakage.ts";
+import { ReferenceIndex } from "../../services/references/reference-index.ts";
 import type { ReferenceReason } from "./impact-step.ts";
 
 /** What is known of a device's references beside its schema. */
@@ -63,7 +62,6 @@ export class ShrinkingTree {
   readonly #base: DeviceDraft;
   readonly #referrers: Referrers;
   readonly #soft: ImpactModel["softReferences"];
-  readonly #roles: Roles | undefined;
   readonly #whole: DataTree;
   readonly #index: ReferenceIndex;
   #tree: DataTree;
@@ -78,11 +76,10 @@ export class ShrinkingTree {
     if (tree.kind === "error") throw new RangeError(`desired state of ${base.base.name} does not fit its modules`);
     this.#base = base;
     this.#referrers = referrers;
-    this.#roles = roles;
     this.#soft = softReferences;
     this.#tree = this.#whole = tree.value;
     const resources = family && new ConfigChange(family, tree.value, tree.value).side("before");
-    this.#index = new ReferenceIndex({ tree: tree.value, resources, softReferences });
+    this.#index = new ReferenceIndex({ tree: tree.value, resources, softReferences, roles });
   }
 
   /** A path may name a whole list. */
@@ -109,9 +106,7 @@ export class ShrinkingTree {
     if (removed.length === 0) return [];
     const invalid = [...this.#instances(roots), ...this.#violations(paths)];
     const listed = new Set(invalid.map(({ path }) => path));
-    const found = [...invalid, ...this.#named(before).filter(({ path }) => !listed.has(path))];
-    const lines = new Set(found.map(({ path }) => this.lineAt(path)));
-    return [...found, ...this.#lineUsers(before).filter(({ path }) => !lines.has(this.lineAt(path)))];
+    return [...invalid, ...this.#named(before).filter(({ path }) => !listed.has(path))];
   }
 
   /** The line at or around a path of a CLI device, with its blocks. */
@@ -122,18 +117,6 @@ export class ShrinkingTree {
     ));
     const line = lines.get(path) ?? lines.get(parentPathText(path));
     return line && nestedText(line);
-  }
-
-  #lineUsers(before: DataTree): readonly BrokenReference[] {
-    if (dialectOf(before.schema) === undefined) return [];
-    return missingTargets(before, this.#tree, this.#roles).flatMap(({ users, removed: [target] }) =>
-      users.map((user) => ({
-        path: formatInstancePath(pathOf(user)),
-        reason: "soft-reference",
-        target: target && formatInstancePath(target),
-        stays: true,
-      })),
-    );
   }
 
   /** The validator decides what is broken; `Referrers` says which lost node a leafref meant. */
@@ -171,14 +154,11 @@ export class ShrinkingTree {
       .map(({ path, text }) => ({ path, reason: "instance-identifier", target: text }));
   }
 
-  /** What the validator does not check: soft references, optional leafrefs and the uses that resource kinds know. */
+  /** The references that the validator does not check. */
   #named(before: DataTree): readonly BrokenReference[] {
-    const [after, index] = [this.#tree, this.#index];
-    const values = after.roots.size === 0 ? [] : lostValues(before, after);
-    const loss = { after, values, objects: index.lostObjects(after, values) };
-    const { references, unknown } = index.brokenBy(loss);
-    for (const message of [...unknownUses(unknown).map((each) => each.message), ...index.namesakes(loss)])
-      this.notEvaluated.add(message);
+    if (this.#tree.roots.size === 0) return [];
+    const { references, unknown } = this.#index.brokenBy(this.#index.lossOf(before, this.#tree));
+    for (const { message } of unknownUses(unknown)) this.notEvaluated.add(message);
     return references.map(({ from, to, kind, isWhole }) => ({
       path: formatInstancePath(from),
       reason: kind === "soft" ? "soft-reference" : "leafref",

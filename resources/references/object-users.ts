@@ -8,7 +8,7 @@ import { type DataTree, findNode } from "../../model/tree.ts";
 import type { DeviceObject, DeviceResources, KindName } from "../effects/config-change.ts";
 import { labelOf } from "../effects/wording.ts";
 import { fieldsUsing } from "./kind-uses.ts";
-import { type Mention, findMentions } from "./mentions.ts";
+import { type Mention, SPELLED_FREELY, findMentions } from "./mentions.ts";
 import { NAMED_KINDS, type NamedKind, type NamedObject, namedObjects, useKey } from "./named-objects.ts";
 import { hasOtherSpelling } from "./other-spellings.ts";
 
@@ -41,9 +41,6 @@ interface UnreadUser {
   /** Of an object that no kind reads, as in a Native resource: its nodes, which the search for a name covers. */
   readonly nodes?: readonly InstancePath[] | undefined;
 }
-
-/** Other nodes may spell these differently, so a search for their names does not find every use. */
-const SPELLED_FREELY: ReadonlySet<NamedKind> = new Set(["VLAN", "Interface", "address"]);
 
 /** The objects whose specs name an object of this kind, by `useKey`. */
 export function specUsers(resources: DeviceResources, target: NamedKind): ReadonlyMap<string, readonly User[]> {
@@ -86,14 +83,14 @@ export function findUsers(
     );
     // An ACL of the other IP version may have the same name.
     const found = (mentions.get(object) ?? []).filter(
-      ({ path }) => kind !== "ACL" || attached.atOrAbove(path).length === 0,
+      ({ path, strength }) => strength !== "remote" && (kind !== "ACL" || attached.atOrAbove(path).length === 0),
     );
     const attachments = object.attachments.filter((path) => findNode(tree, path) !== undefined);
     const located = locate(users, [
       ...attachments,
       ...found.flatMap((each) => (each.strength === "name" ? [] : [each.path])),
     ]);
-    const guessed = found.filter(({ leaf }) => leaf === undefined || !isDeclared(leaf));
+    const guessed = found.filter(({ leaf, wordsBefore }) => wordsBefore !== undefined || !isDeclared(leaf));
     // The spec of a port says which of its numbers are VLANs that it carries.
     const strengthOf = ({ path, strength }: Mention): Mention["strength"] | undefined => {
       const port = strength === "number" ? ports.atOrAbove(path).at(-1) : undefined;

@@ -1,71 +1,97 @@
 /** What references mean for a plan: the users that its deletions leave behind, and the order of its operations. */
-import { getOrCreate, grouped } from "../../model/grouped.ts";
+import { getOrCreate, groupBy } from "../../model/grouped.ts";
 import { sortNaturally } from "../../model/natural-order.ts";
 import { type InstancePath, formatInstancePath, holderOf } from "../../model/path.ts";
-import type { DataTree } from "../../model/tree.ts";
-import { lostValues } from "../../plan/order/dangling-references.ts";
+import { PathIndex } from "../../model/paths/path-index.ts";
+import { pathOf, quotedLine } from "../../plan/cli/placed-lines.ts";
+import type { MissingTarget } from "../../plan/cli/references.ts";
 import type { Dependency } from "../../plan/order/dependencies.ts";
-import type { SoftReference } from "../../plan/order/schema-references.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 import { type ConfigChange, type KindChange, SIDES, type Side } from "../../resources/effects/config-change.ts";
 import type { Effect } from "../../resources/effects/find-effects.ts";
 import { removalWhileUsed } from "../../resources/effects/statements.ts";
 import { NAMED_KINDS, type NamedObject, namedObjects, useKey } from "../../resources/references/named-objects.ts";
 import { specUsers } from "../../resources/references/object-users.ts";
-import { type BrokenReference, ReferenceIndex, kindOf, unknownUses, wordsOf } from "./reference-index.ts";
+import { type BrokenReference, unknownUses, wordsOf } from "./breakage.ts";
+import { type ChangedConfiguration, breakageOf } from "./reference-index.ts";
 
-export interface ReferenceContext {
-  readonly trees: Readonly<Record<Side, DataTree>>;
-  /** Undefined without a model family. */
-  readonly change: ConfigChange | undefined;
-  readonly softReferences: readonly SoftReference[] | undefined;
+export interface ReferenceContext extends ChangedConfiguration {
   /** The services that need a node at or below the path after the change. */
   readonly ownersIn: ((path: string) => readonly string[]) | undefined;
 }
 
-export const MAX_USERS = 50;
+type Owners = ReferenceContext["ownersIn"];
 
-export function referenceEffects({ trees, change, softReferences, ownersIn }: ReferenceContext): readonly Effect[] {
-  const { after } = trees;
-  const values = lostValues(trees.before, after);
-  const indexOf = (side: Side): ReferenceIndex =>
-    new ReferenceIndex({ tree: trees[side], resources: change?.side(side), softReferences });
-  const index = indexOf("after");
-  let kept: ReadonlySet<string> | undefined;
-  // An object may move to other nodes.
-  const objects = indexOf("before")
-    .lostObjects(after, values)
-    .filter(({ key }) => !(kept ??= new Set(index.objects.map((each) => each.key))).has(key));
-  const { references, unknown } = index.brokenBy({ after, values, objects });
+const MAX_USERS = 50;
+
+/** The effects of references replace those of the `ofLines` that report the same removal. */
+export function withReferenceEffects(
+  ofKinds: readonly Effect[],
+  ofLines: readonly Effect[],
+  context: ReferenceContext,
+): readonly Effect[] {
+  const { references, unknown, absent } = breakageOf(context);
+  const explained = pathsIn(ofKinds.filter(({ isBrokenReference }) => isBrokenReference));
   // Validation reports the other leafrefs that require their target.
-  const shown = references.filter(({ kind, object }) => kind !== "required" || object !== undefined);
-  const effects = [...grouped(shown, ({ object, to }) => object?.key ?? formatInstancePath(to)).values()].flatMap(
-    (group): Effect | [] => {
-      const [{ object, to } = { to: [] }] = group;
-      const users = namesText(userTexts(group, ownersIn), MAX_USERS);
-      return {
-        kind: object === undefined ? "reference" : kindOf(object),
-        ...removalWhileUsed(object?.label ?? wordsOf(to), users),
-        paths: object?.definition ?? [to],
-        isBrokenReference: true,
-      };
-    },
-  );
-  return [...effects, ...unknownUses(unknown).map((each) => ({ ...each, paths: [] }))];
+  const isShown = ({ kind, to, target }: BrokenReference): boolean =>
+    target.object !== undefined || (kind !== "required" && explained.at(to).length === 0);
+  const toNodes = references.filter((each) => each.target.isLine !== true && isShown(each));
+  const toLines = references.filter(({ target }) => target.isLine === true);
+  const ofRemovedLines = removalEffects(toLines, context.ownersIn);
+  const reported = pathsIn(ofRemovedLines);
+  return [
+    ...ofKinds,
+    ...ofLines.filter(({ paths }) => !paths.some((path) => reported.overlaps(path))),
+    ...removalEffects(toNodes, context.ownersIn),
+    ...unknownUses(unknown).map((each) => ({ ...each, paths: [] })),
+    ...ofRemovedLines,
+    ...absent.map((each) => absenceEffect(each, context.ownersIn)),
+  ];
 }
 
-function userTexts(references: readonly BrokenReference[], ownersIn: ReferenceContext["ownersIn"]): readonly string[] {
+function pathsIn(effects: readonly Effect[]): PathIndex<true> {
+  const index = new PathIndex<true>();
+  for (const path of effects.flatMap(({ paths }) => paths)) index.add(path, true);
+  return index;
+}
+
+function removalEffects(references: readonly BrokenReference[], ownersIn: Owners): readonly Effect[] {
+  return groupBy(references, ({ target }) => target.key).map((group) => {
+    const [{ target }] = group;
+    const users = [...usersOf(group, ownersIn)];
+    // Lines keep the order of the configuration.
+    const ordered = target.isLine === true ? users : sortNaturally(users, ([user]) => user);
+    const texts = ordered.map(([user, services]) => withServices(user, [...services]));
+    const statement = removalWhileUsed(target.label, namesText(texts, MAX_USERS));
+    return { kind: target.kind, ...statement, paths: target.definition, isBrokenReference: true };
+  });
+}
+
+/** Each with its services. */
+function usersOf(references: readonly BrokenReference[], ownersIn: Owners): ReadonlyMap<string, ReadonlySet<string>> {
   const users = new Map<string, Set<string>>();
-  for (const { from, user } of references) {
+  for (const { from, user, line } of references) {
     const holder = holderOf(from);
     const [own = [], around = []] = [from, holder].map((path) => ownersIn?.(formatInstancePath(path)));
-    const services = getOrCreate(users, user ?? wordsOf(holder), () => new Set());
+    const services = getOrCreate(users, user ?? line ?? wordsOf(holder), () => new Set());
     for (const service of own.length > 0 || user === undefined ? own : around) services.add(service);
   }
-  return sortNaturally([...users], ([user]) => user).map(([user, services]) => withServices(user, [...services]));
+  return users;
 }
 
-export function withServices(user: string, services: readonly string[]): string {
+/** A name such as `interface > ip dhcp snooping trust` stands for that line in any block of the kind. */
+function absenceEffect({ name, users }: MissingTarget, ownersIn: Owners): Effect {
+  const texts = users.map((line) => withServices(quotedLine(line), ownersIn?.(formatInstancePath(pathOf(line))) ?? []));
+  const named = namesText(texts, MAX_USERS);
+  const [, block, line] = /^(\S+) > (.+)$/u.exec(name) ?? [];
+  const message =
+    block === undefined
+      ? `${name} does not exist, but is used by ${named}`
+      : `no ${block} has ${JSON.stringify(line)}, which is needed by ${named}`;
+  return { kind: "reference", message, paths: users.map(pathOf), isBrokenReference: true };
+}
+
+function withServices(user: string, services: readonly string[]): string {
   if (services.length === 0) return user;
   return `${user} (service${services.length === 1 ? "" : "s"} ${namesText(sortNaturally(services, String))})`;
 }

@@ -1,6 +1,6 @@
 /**
- * The references of a configuration: leafrefs, the profile's soft references, and the uses that resource kinds know.
- * Plans and impact analysis both ask it what a loss breaks. It reads nothing until something is lost.
+ * The references of a configuration: those that modules, profiles and resource kinds declare, and all other occurrences of
+ * a name. Plans, removals and impact analysis ask it what a loss breaks. It reads nothing until something is lost.
  */
 import { dialectOf } from "../../codec/cli/dialect.ts";
 import { grouped } from "../../model/grouped.ts";
@@ -8,16 +8,18 @@ import { type InstancePath, formatInstancePath, holderOf } from "../../model/pat
 import { PathIndex } from "../../model/paths/path-index.ts";
 import type { DataSchemaNode } from "../../model/schema.ts";
 import { type DataTree, findNode } from "../../model/tree.ts";
-import { type DanglingReference, type LostValue, danglingReferences } from "../../plan/order/dangling-references.ts";
+import { missingTargets } from "../../plan/cli/references.ts";
+import type { Roles } from "../../plan/device/profile/cli-roles.ts";
+import { type LostValue, danglingReferences, lostValues } from "../../plan/order/dangling-references.ts";
 import { SchemaReferences, type SoftReference } from "../../plan/order/schema-references.ts";
-import { pathWords } from "../../plan/review/path-words.ts";
 import { schemaAlong } from "../../plan/schema-along.ts";
-import { namesText } from "../../plan/text/value-text.ts";
-import type { DeviceResources } from "../../resources/effects/config-change.ts";
+import type { ConfigChange, DeviceResources, Side } from "../../resources/effects/config-change.ts";
 import { plainAddress } from "../../resources/kinds/notation.ts";
-import { findMentions } from "../../resources/references/mentions.ts";
 import { NAMED_KINDS, type NamedObject, namedObjects } from "../../resources/references/named-objects.ts";
 import { type Use, findUsers } from "../../resources/references/object-users.ts";
+import { type Breakage, type BrokenReference, type Target, entryTarget, objectTarget } from "./breakage.ts";
+import { type LostEntry, entryUsers, lostEntries } from "./entry-users.ts";
+import { lineFinder, nodeLabel, nodeText, withLineUsers } from "./line-references.ts";
 
 export interface Configuration {
   readonly tree: DataTree;
@@ -25,26 +27,31 @@ export interface Configuration {
   readonly resources: DeviceResources | undefined;
   /** Undefined if the device's profile is not known. */
   readonly softReferences: readonly SoftReference[] | undefined;
+  readonly roles?: Roles | undefined;
 }
 
-export interface Loss {
-  readonly after: DataTree;
+export interface Loss extends Readonly<Record<Side, DataTree>> {
   readonly values: readonly LostValue[];
   readonly objects: readonly NamedObject[];
+  /** The named entries that are no such objects. */
+  readonly entries: readonly LostEntry[];
 }
 
-export interface BrokenReference extends DanglingReference, Use {
-  /** The object that `to` belongs to. */
-  readonly object?: NamedObject | undefined;
+export interface ChangedConfiguration extends Pick<Configuration, "softReferences" | "roles"> {
+  readonly trees: Readonly<Record<Side, DataTree>>;
+  /** Undefined without a model family. */
+  readonly change: ConfigChange | undefined;
 }
 
-export interface Breakage {
-  readonly references: readonly BrokenReference[];
-  /** Why more may break. */
-  readonly unknown: readonly { readonly object: NamedObject; readonly causes: readonly string[] }[];
+/** What a change breaks. Unlike a mere loss, it may add references, and move an object to other nodes. */
+export function breakageOf({ trees, change, softReferences, roles }: ChangedConfiguration): Breakage {
+  const indexOf = (side: Side): ReferenceIndex =>
+    new ReferenceIndex({ tree: trees[side], resources: change?.side(side), softReferences, roles });
+  const loss = indexOf("before").lossOf(trees.before, trees.after);
+  const later = indexOf("after");
+  const kept = new Set(loss.objects.length === 0 ? [] : later.objects.map(({ key }) => key));
+  return later.brokenBy({ ...loss, objects: loss.objects.filter(({ key }) => !kept.has(key)) });
 }
-
-const MAX_CAUSES = 10;
 
 export class ReferenceIndex {
   readonly #configuration: Configuration;
@@ -61,8 +68,28 @@ export class ReferenceIndex {
     return (this.#objects ??= kinds.flatMap((kind) => (resources ? namedObjects(resources, kind) : [])));
   }
 
-  /** The objects of this configuration that are deleted with the values. */
-  lostObjects(after: DataTree, values: readonly LostValue[]): readonly NamedObject[] {
+  /** `before` is this configuration, or what earlier losses have left of it. */
+  lossOf(before: DataTree, after: DataTree): Loss {
+    const values = lostValues(before, after);
+    if (values.length === 0) return { before, after, values, objects: [], entries: [] };
+    const entries = this.#withoutObjects(lostEntries({ before, after, values }, this.#declared));
+    return { before, after, values, objects: this.#lostObjects(after, values), entries };
+  }
+
+  /** The references of this configuration that remain after the loss, and lead to what is lost. */
+  brokenBy(loss: Loss): Breakage {
+    const { before, after, values } = loss;
+    const lines = dialectOf(after.schema) === undefined ? [] : missingTargets(before, after, this.#configuration.roles);
+    const declared = values.length === 0 ? [] : this.#declaredReferences(loss);
+    const found = [this.#objectUsers(loss, declared), this.#entryUsers(loss)];
+    const references = [
+      ...declared.filter(({ target }) => target.object === undefined),
+      ...found.flatMap((each) => each.references),
+    ];
+    return withLineUsers({ references, unknown: found.flatMap(({ unknown }) => unknown) }, lines, after);
+  }
+
+  #lostObjects(after: DataTree, values: readonly LostValue[]): readonly NamedObject[] {
     const named = values.filter(({ path, text }) => path.at(-1)?.kind !== "node" || /^[\d.]{7}|:/u.test(text));
     if (named.length === 0) return [];
     const hosts = new PathIndex<string>();
@@ -74,71 +101,73 @@ export class ReferenceIndex {
     );
   }
 
-  /** The references of this configuration that remain after the loss, and lead to what is lost. */
-  brokenBy({ after, values, objects }: Loss): Breakage {
-    if (values.length === 0) return { references: [], unknown: [] };
+  /** An entry that has the name of an interface only configures something on it. */
+  #withoutObjects(entries: readonly LostEntry[]): readonly LostEntry[] {
+    if (entries.length === 0) return [];
+    const ports = this.objects.filter(({ kind }) => kind === "Interface");
+    const names = new Set(ports.flatMap(({ name }) => [name, `${name}.0`]));
+    const defined = new Set(this.objects.flatMap(({ definition }) => definition.map(formatInstancePath)));
+    return entries.filter(({ name, path }) => !names.has(name) && !defined.has(formatInstancePath(path)));
+  }
+
+  #declaredReferences({ before, after, values, objects }: Loss): readonly BrokenReference[] {
+    const defining = new PathIndex<Target>();
+    for (const object of objects.filter(({ kind }) => kind !== "address"))
+      for (const path of object.definition) defining.add(path, objectTarget(object));
+    const lineAt = lineFinder(before);
+    return danglingReferences(after, values, this.#declared).map((each) => ({
+      ...each,
+      target: defining.atOrAbove(each.to).at(-1) ?? entryTarget([each.to], nodeLabel(each.to, lineAt)),
+    }));
+  }
+
+  /** They include the `declared` references to the objects. */
+  #objectUsers({ after, objects }: Loss, declared: readonly BrokenReference[]): Omit<Breakage, "absent"> {
     const { tree, resources } = this.#configuration;
     const remains = (path: InstancePath): boolean => findNode(after, path) !== undefined;
-    const defining = new PathIndex<NamedObject>();
-    for (const object of objects)
-      if (object.kind !== "address") for (const path of object.definition) defining.add(path, object);
-    const declared = danglingReferences(after, values, this.#declared).map(
-      (each): BrokenReference => ({ ...each, object: defining.atOrAbove(each.to).at(-1) }),
-    );
-    const byObject = grouped(declared, ({ object }) => object?.key ?? "");
+    const lineAt = lineFinder(after);
+    const byTarget = grouped(declared, ({ target }) => target.key);
     const users = resources ? findUsers({ tree, resources }, objects, (leaf) => this.#isDeclared(leaf)) : [];
     const found = Array.from(users, ([object, { uses, namesakes, unread }]) => {
-      const references = merge(
-        object,
-        byObject.get(object.key) ?? [],
-        uses.filter(({ from }) => remains(from)),
-      );
+      const target = objectTarget(object);
+      const remaining = uses.filter(({ from }) => remains(from));
+      const references = merge(target, byTarget.get(target.key) ?? [], remaining);
       const listed = new PathIndex<true>();
       for (const { from } of references) listed.add(from, true);
       const doubtful = namesakes.filter((path) => remains(path) && !listed.overlaps(path));
       const unlisted = unread.filter(({ path }) => path === undefined || (remains(path) && !listed.overlaps(path)));
-      return {
-        object,
-        references,
-        causes: [...unlisted.map(({ text }) => text), ...doubtful.map(namesakeText), ...this.#undeclared(object)],
-      };
+      const causes = [
+        ...unlisted.map(({ text }) => text),
+        ...doubtful.map((path) => namesakeText(nodeText(path, lineAt))),
+        ...this.#undeclared(object),
+      ];
+      return { target, references, causes };
     });
-    const all = [...(byObject.get("") ?? []), ...found.flatMap(({ references }) => references)];
-    const exact = new PathIndex<BrokenReference>();
-    for (const each of all) if (each.isWhole !== true) exact.add(each.from, each);
+    const all = found.flatMap(({ references }) => references);
+    const exact = new PathIndex<true>();
+    for (const { from, isWhole } of [...declared, ...all]) if (isWhole !== true) exact.add(from, true);
     return {
       // A source address may be configured as its interface, which is lost too.
       references: all.filter(
-        ({ from, isWhole, object }) => isWhole !== true || object?.kind !== "address" || !exact.overlaps(from),
+        ({ from, isWhole, target }) => isWhole !== true || target.object?.kind !== "address" || !exact.overlaps(from),
       ),
       unknown: found.filter(({ causes }) => causes.length > 0),
     };
   }
 
-  /**
-   * For a lost list entry that is no resource and that nothing is declared to refer to: a sentence about the remaining
-   * nodes that have its name.
-   */
-  namesakes({ after, values }: Loss): readonly string[] {
-    const entries = values.filter(({ leaf, path, text }) => {
-      const holder = holderOf(path.slice(0, -1));
-      const isOutermost = holder.at(-1)?.kind !== "entry" || findNode(after, holder) !== undefined;
-      const isName = leaf.kind === "leaf" && leaf.isKey && leaf.type.kind === "string" && /^[A-Za-z][^:]*$/u.test(text);
-      return isName && isOutermost && !this.#isDeclared(leaf);
+  #entryUsers({ before, after, entries }: Loss): Omit<Breakage, "absent"> {
+    if (entries.length === 0) return { references: [], unknown: [] };
+    const earlierLine = lineFinder(before);
+    const lineAt = lineFinder(after);
+    const found = entryUsers(after, entries, this.#declared).map(({ definition, uses, namesakes }) => {
+      const target = entryTarget(definition, nodeLabel(definition[0] ?? [], earlierLine));
+      const references = uses.map((from): BrokenReference => ({ from, to: definition[0] ?? [], kind: "soft", target }));
+      return { target, references, causes: namesakes.map((path) => namesakeText(nodeText(path, lineAt))) };
     });
-    if (entries.length === 0) return [];
-    const resources = new Set(this.objects.flatMap(({ name, alias }) => [name, `${name}.0`, alias]));
-    const defined = new Set(this.objects.flatMap(({ definition }) => definition.map(formatInstancePath)));
-    const sought = entries
-      .filter(({ text, path }) => !resources.has(text) && !defined.has(formatInstancePath(path)))
-      .map(({ leaf, text, path }) => ({ leaf, name: text, definition: [path] }));
-    return [...findMentions(after, sought)].flatMap(([entry, mentions]) => {
-      const others = mentions.filter(
-        ({ leaf }) => leaf !== undefined && leaf !== entry.leaf && !this.#isDeclared(leaf),
-      );
-      const causes = others.map(({ path }) => namesakeText(path));
-      return causes.length === 0 ? [] : unknownText(entry.definition.map(wordsOf), causes);
-    });
+    return {
+      references: found.flatMap(({ references }) => references),
+      unknown: found.filter(({ causes }) => causes.length > 0),
+    };
   }
 
   get #declared(): SchemaReferences {
@@ -164,40 +193,12 @@ export class ReferenceIndex {
   }
 }
 
-/** One sentence for each kind of object. */
-export function unknownUses(unknown: Breakage["unknown"]): { readonly kind: string; readonly message: string }[] {
-  return Array.from(
-    grouped(unknown, ({ object }) => kindOf(object)),
-    ([kind, all]) => ({
-      kind,
-      message: unknownText(
-        all.map(({ object }) => object.label),
-        [...new Set(all.flatMap(({ causes }) => causes))],
-      ),
-    }),
-  );
-}
-
-export function kindOf({ kind }: NamedObject): string {
-  return kind === "address" ? "Interface" : kind;
-}
-
-export function wordsOf(path: InstancePath): string {
-  return pathWords(formatInstancePath(path));
-}
-
-function unknownText(objects: readonly string[], causes: readonly string[]): string {
-  const more = causes.length > MAX_CAUSES ? [`and ${String(causes.length - MAX_CAUSES)} more`] : [];
-  const shown = [...causes.slice(0, MAX_CAUSES), ...more].join("; ");
-  return `the list of what uses ${namesText(objects)} may be incomplete: ${shown}`;
-}
-
-function namesakeText(path: InstancePath): string {
-  return `${wordsOf(path)} may refer to it`;
+function namesakeText(node: string): string {
+  return `${node} may refer to it`;
 }
 
 /** Lists each node once. A use adds nothing if a declared reference is in the same entry, or another use is around it. */
-function merge(object: NamedObject, declared: readonly BrokenReference[], uses: readonly Use[]): BrokenReference[] {
+function merge(target: Target, declared: readonly BrokenReference[], uses: readonly Use[]): BrokenReference[] {
   const [users, listed] = [new PathIndex<string>(), new PathIndex<true>()];
   for (const { from, user } of uses) if (user !== undefined) users.add(holderOf(from), user);
   const holders = new Set(declared.map(({ from }) => formatInstancePath(holderOf(from))));
@@ -207,7 +208,7 @@ function merge(object: NamedObject, declared: readonly BrokenReference[], uses: 
     const isListed = listed.overlaps(from) || holders.has(formatInstancePath(holderOf(from)));
     if (isListed) continue;
     listed.add(from, true);
-    references.push({ from, to: object.definition[0] ?? [], kind: "soft", object, isWhole });
+    references.push({ from, to: target.definition[0] ?? [], kind: "soft", target, isWhole });
   }
   return references.map((each) => ({ ...each, user: users.at(holderOf(each.from))[0] }));
 }

@@ -10,8 +10,7 @@ import { type Effect, findEffects } from "../../resources/effects/find-effects.t
 import { managementObjects } from "../../resources/effects/management-objects.ts";
 import { missingActionPaths } from "../../resources/effects/missing-actions.ts";
 import { besideLineEffects, lineEffects } from "../references/line-effects.ts";
-import { withLineReferences } from "../references/line-references.ts";
-import { type ReferenceContext, objectDependencies, referenceEffects } from "../references/reference-effects.ts";
+import { type ReferenceContext, objectDependencies, withReferenceEffects } from "../references/reference-effects.ts";
 import { familyFor } from "./device-family.ts";
 import { leftoverUserEffects } from "./running-parts.ts";
 
@@ -25,17 +24,16 @@ export function changeReader(profile: DeviceProfile | undefined, ownersIn?: Refe
     const family = familyFor(before.schema, profile);
     const change = family && new ConfigChange(family, before, after);
     const softReferences = profile?.quirks.softReferences;
-    const context = { trees: { before, after }, change, softReferences, ownersIn };
     const roles = dialectOf(before.schema) && profile?.roles;
+    const context = { trees: { before, after }, change, softReferences, roles, ownersIn };
     const ofLines = roles ? lineEffects(new NetworkChange(roles, before, after)) : [];
     const ofKinds = change ? [...findEffects(change), ...leftoverUserEffects(change)] : [];
     // The lines of a CLI device have their own order and their own management guard.
     const guarded = roles ? undefined : change;
     return {
-      effects: distinctEffects([
-        ...(roles ? besideLineEffects(ofKinds, ofLines) : ofKinds),
-        ...withLineReferences([...ofLines, ...referenceEffects(context)], context, roles),
-      ]),
+      effects: distinctEffects(
+        withReferenceEffects(roles ? besideLineEffects(ofKinds, ofLines) : ofKinds, ofLines, context),
+      ),
       dependencies: () => (guarded ? objectDependencies(guarded) : []),
       managementPaths: (access, paths, isTouched) =>
         guarded ? managementObjects(guarded, { ...access, paths, isTouched }) : [],

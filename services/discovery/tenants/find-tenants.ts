@@ -8,7 +8,7 @@
  *     policy acme-in            only the peer uses it
  *     prefix list acme          only the policy uses it
  *
- * A trunk, the parent of a subinterface, and a filter that anything else uses have no tenant.
+ * A trunk, the parent of a subinterface, and a filter or entry whose name occurs anywhere else have no tenant.
  */
 import { appendTo, grouped } from "../../../model/grouped.ts";
 import { type InterfaceSpec, splitName } from "../../../resources/kinds/interface.ts";
@@ -40,10 +40,12 @@ export function findTenants(found: FoundResources, target: DiscoveryTarget): Ten
   if (tenants.size === 0) return () => ({});
 
   const index = new PartIndex(parts);
-  const users = usersOf(parts, index, target);
+  const { users, mentioners } = usersOf(parts, index, target);
   follow(tenants, [aggregates(parts), enclosed(parts, index)]);
+  const enclosedParts = new Set(tenants.keys());
   addConnections(users, tenants);
   follow(tenants, [withAttachments(parts, users, index), groups(parts)]);
+  releaseShared(tenants, new Map([...mentioners].filter(([part]) => !enclosedParts.has(part))));
 
   const byId = new Map(parts.map((part) => [part.id, part]));
   return (document) => {
@@ -174,6 +176,17 @@ function follow(tenants: Tenants, rules: readonly Followers[]): void {
     for (const [part, leaders] of rules.flatMap((each) => [...each])) {
       const tenant = tenants.has(part) ? undefined : common(leaders.map((each) => each && tenants.get(each)));
       if (tenant !== undefined) tenants.set(part, tenant);
+    }
+  }
+}
+
+/** Repeats while a part loses its tenant, since the parts that it names are then shared too. */
+function releaseShared(tenants: Tenants, mentioners: Users): void {
+  for (let before = Infinity; tenants.size < before; ) {
+    before = tenants.size;
+    for (const [part, others] of mentioners) {
+      const tenant = tenants.get(part);
+      if (others.some((other) => other === undefined || tenants.get(other) !== tenant)) tenants.delete(part);
     }
   }
 }

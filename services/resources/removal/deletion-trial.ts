@@ -2,9 +2,6 @@
 import { treeFromItems } from "../../../codec/items.ts";
 import { formatInstancePath, isWithin } from "../../../model/path.ts";
 import type { DataTree } from "../../../model/tree.ts";
-import { pathOf, quotedLine } from "../../../plan/cli/placed-lines.ts";
-import { missingTargets } from "../../../plan/cli/references.ts";
-import { lostValues } from "../../../plan/order/dangling-references.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
 import { ConfigChange, type DeviceObject, type KindName } from "../../../resources/effects/config-change.ts";
 import { type LostSubnets, lostSubnets, usersText } from "../../../resources/effects/lost-subnets.ts";
@@ -20,7 +17,8 @@ import type { ServiceLink } from "../../desired-state.ts";
 import type { DeviceDraft } from "../../ownership/draft/device-draft.ts";
 import { release } from "../../ownership/draft/release.ts";
 import type { Explanation } from "../../ownership/explanation.ts";
-import { type BrokenReference, ReferenceIndex, wordsOf } from "../../references/reference-index.ts";
+import { type BrokenReference, wordsOf } from "../../references/breakage.ts";
+import { breakageOf } from "../../references/reference-index.ts";
 import { objectKey } from "../predecessors.ts";
 import type { DeviceAccess } from "./management-access.ts";
 
@@ -108,7 +106,7 @@ export class DeletionTrial {
 
   #referrer({ subtrees }: WholeObject): string | undefined {
     const reference = this.#broken.find(({ to }) => isWithin(formatInstancePath(to), subtrees));
-    return reference && `${reference.user ?? wordsOf(reference.from)} refers to it`;
+    return reference && `${reference.user ?? reference.line ?? wordsOf(reference.from)} refers to it`;
   }
 
   /** Some models name a peer's group by a plain string. A peer may be unreadable without its group. */
@@ -154,21 +152,9 @@ export function treeOf(draft: DeviceDraft): DataTree {
 }
 
 function brokenReferences(change: ConfigChange, access: DeviceAccess | undefined): readonly BrokenReference[] {
-  const { before, after } = change.trees;
-  const softReferences = access?.profile()?.quirks.softReferences;
-  const earlier = new ReferenceIndex({ tree: before, resources: change.side("before"), softReferences });
-  const later = new ReferenceIndex({ tree: after, resources: change.side("after"), softReferences });
-  const values = lostValues(before, after);
-  const remaining = new Set(later.objects.map(({ key }) => key));
-  const objects = earlier.lostObjects(after, values).filter(({ key }) => !remaining.has(key));
-  return [...later.brokenBy({ after, values, objects }).references, ...brokenLines(change, access)];
-}
-
-/** The references between the lines of a CLI device. */
-function brokenLines({ trees }: ConfigChange, access: DeviceAccess | undefined): readonly BrokenReference[] {
-  return missingTargets(trees.before, trees.after, access?.profile()?.roles).flatMap(({ users, removed }) =>
-    removed.flatMap((to) => users.map((line) => ({ from: pathOf(line), to, kind: "soft", user: quotedLine(line) }))),
-  );
+  const profile = access?.profile();
+  const softReferences = profile?.quirks.softReferences;
+  return breakageOf({ trees: change.trees, change, softReferences, roles: profile?.roles }).references;
 }
 
 interface InnerNode {

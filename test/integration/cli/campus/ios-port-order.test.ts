@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { withLineReferences } from "../../../../services/references/line-references.ts";
+import { withReferenceEffects } from "../../../../services/references/reference-effects.ts";
 import { runTicket } from "../../../support/cli/campus.ts";
 import { cliModel } from "../../../support/cli/dialects.ts";
 
@@ -30,7 +30,7 @@ test.for(["standby", "vrrp", "glbp"])("a %s group has its key before it starts",
 
 test("snooping without a trusted port names the missing line", () => {
   const trees = { before: ios.read(SWITCH), after: ios.read(`${SWITCH}ip dhcp snooping`) };
-  expect(withLineReferences([], { trees }).map(({ message }) => message)).toEqual([
+  expect(withReferenceEffects([], [], { trees }).map(({ message }) => message)).toEqual([
     'no interface has "ip dhcp snooping trust", which is needed by "ip dhcp snooping"',
   ]);
 });

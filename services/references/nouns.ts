@@ -1,0 +1,56 @@
+/** Without a leafref, only the words around a name say which kind of entry it means: `input-policer gold`. */
+import { UNMATCHED } from "../../codec/cli/pattern.ts";
+import { type DataSchemaNode, ancestorsOf } from "../../model/schema.ts";
+import { childrenIn } from "../../model/tree.ts";
+import type { Occurrence } from "../../resources/references/name-index.ts";
+
+/** The words, in the singular, for the entries of a list. */
+export type Noun = ReadonlySet<string>;
+
+export type Place = Pick<Occurrence, "node" | "wordsBefore">;
+
+const FILLERS: ReadonlySet<string> = new Set(["", "name", "id", "of", "ip", "config", "no", UNMATCHED]);
+
+export function nounIn(...names: readonly string[]): Noun {
+  const words = names.flatMap((name) => name.toLowerCase().split(/[-_]/u));
+  return new Set(words.map(singular).filter((word) => !FILLERS.has(word)));
+}
+
+function singular(word: string): string {
+  return word.replace(/ies$/u, "y").replace(/(?<=ss|x)es$|(?<!s)s$/u, "");
+}
+
+/** A container that repeats the name of its list may say more: `forwarding-classes/class`. */
+export function nounOf({ node: { schema }, wordsBefore = [] }: Place): Noun {
+  const own = nounIn(schema.name, ...wordsBefore);
+  const container = containerOf(schema);
+  const isPlural = container?.name.endsWith("s") === true;
+  const outer = nounIn(container?.name ?? "");
+  return isPlural && [...own].every((word) => outer.has(word)) ? outer : own;
+}
+
+/** How much the words around a name suggest an entry of this noun. 0 if they share none. */
+export function likeness({ node, leaf, wordsBefore = [] }: Occurrence, noun: Noun): number {
+  const own = overlap(nounIn(node.schema.name, leaf.name, ...wordsBefore), noun);
+  // The container of a value says what it is, as in `policer/input`. That of a whole entry only groups it.
+  const container = childrenIn(node).size > 0 ? undefined : containerOf(node.schema);
+  return 2 * own + overlap(nounIn(container?.name ?? ""), noun);
+}
+
+/** It tells `classifiers/dscp` from `rewrite-rules/dscp`. */
+export function sharesContainer({ node }: Place, entry: Place): boolean {
+  const name = containerOf(entry.node.schema)?.name;
+  return ancestorsOf(node.schema)
+    .slice(-2)
+    .some((each) => each.name === name);
+}
+
+/** From 0 for no common word to 1 for the same words. */
+export function overlap(one: Noun, other: Noun): number {
+  const common = [...one].filter((word) => other.has(word)).length;
+  return common === 0 ? 0 : common / (one.size + other.size - common);
+}
+
+function containerOf({ parent }: DataSchemaNode): DataSchemaNode | undefined {
+  return parent?.kind === "container" ? parent : undefined;
+}
