@@ -1,5 +1,6 @@
 /** Divides the configuration that no kind covers into areas, each of which becomes one Native document. */
-import { localName } from "../../model/path.ts";
+import { CLI_MODULE } from "../../codec/cli/pattern.ts";
+import { listPathText, localName } from "../../model/path.ts";
 import { pathSegments, stepOf } from "../../model/paths/path-text.ts";
 import { isUserOrdered } from "../../model/tree.ts";
 import type { ModelFamily } from "../../resources/family.ts";
@@ -22,7 +23,7 @@ const IDENTITY_MODULE = /^[a-z]\w*-[\w-]+:(?=[A-Za-z])/u;
 /**
  * The root of the area in which a node lies. Depths count from the node's scope: the innermost shared list entry above
  * it, or else the root of the model. The area is the first list entry below the scope, if that is near and stands alone.
- * Otherwise it is a container near the scope, or the scope itself.
+ * Otherwise it is a container near the scope, or the scope itself. An ordered list at the top has neither, and is its own area.
  *
  *     /configuration/system/host-name                         /configuration/system
  *     /configuration/system/services/ssh/root-login           /configuration/system/services
@@ -38,6 +39,7 @@ export function areaOf(path: string, rules: AreaRules): string {
   const below = steps.slice(scope + 1);
   const entry = below.slice(0, ENTRY_DEPTH).find((step) => rules.schemaOf(step)?.kind === "list");
   if (entry !== undefined && standsAlone(entry, rules)) return entry;
+  if (entry !== undefined && entry === steps[0] && hasOwnOrder(entry, rules)) return listPathText(entry);
   let area = steps[scope];
   for (const step of below.slice(0, CONTAINER_DEPTH)) {
     const node = rules.schemaOf(step);
@@ -84,6 +86,12 @@ function isScope(step: string, { schemaOf, isShared }: AreaRules): boolean {
   const node = schemaOf(step);
   if (node?.kind === "list") return isShared(step);
   return node !== undefined && node.parent === undefined && isModelRoot(node.id);
+}
+
+/** The lines of a CLI device are ordered only because the device prints them so. */
+function hasOwnOrder(entry: string, { schemaOf }: AreaRules): boolean {
+  const list = schemaOf(entry);
+  return list !== undefined && list.module !== CLI_MODULE && isUserOrdered(list);
 }
 
 /** Ordered or numbered entries stay together, as the rules of a filter must. */

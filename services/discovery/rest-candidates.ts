@@ -6,6 +6,7 @@ import { NATIVE, type NativeSpec } from "../../resources/kinds/native.ts";
 import { ConfigNode } from "../../resources/mapping/config-node.ts";
 import { newMapping } from "../../resources/mapping/mapping.ts";
 import { nativeSubtree } from "../../resources/mapping/native-subtrees.ts";
+import { entryPath } from "../ownership/draft/list-order.ts";
 import type { Survey } from "./survey.ts";
 import { fieldText } from "./document-text.ts";
 import { escapedSpec } from "./resource-candidates.ts";
@@ -41,10 +42,16 @@ export function restCandidates(survey: Survey, { subtrees, isStray, written, own
     if (!free.some((path) => values.has(path))) return [];
     // A Native resource is identified by its first path, which a service may have taken.
     const isTaken = paths.some((path) => owned.has(path));
-    const roots = isTaken ? new Set(free.flatMap((path) => highestOutside(path, occupied))) : [area];
+    const roots = isTaken ? new Set(free.flatMap((path) => highestOutside(path, occupied))) : rootsOf(area, survey);
     const stated = subtreesOf([...roots], pathsAndAncestors(free), survey);
     return stated.length === 0 ? [] : restCandidate(area, areaName(area, source.family), stated);
   });
+}
+
+/** A subtree cannot be a whole list, so each entry is one, in the list's order. */
+function rootsOf(area: string, { target }: Survey): readonly string[] {
+  const item = target.desired.items.get(area)?.item;
+  return item?.kind === "order" ? item.order.map((key) => entryPath(area, key)) : [area];
 }
 
 function highestOutside(path: string, occupied: ReadonlySet<string>): string | [] {
@@ -57,7 +64,7 @@ function subtreesOf(roots: readonly string[], nodes: ReadonlySet<string>, survey
   const reading = { schema, isSecret, isOmitted: (path: string) => !nodes.has(path) };
   return roots.flatMap((text) => {
     const parsed = parseInstancePath(schema, text);
-    if (parsed.kind === "error") return [];
+    if (parsed.kind === "error" || !nodes.has(text)) return [];
     const node = new ConfigNode(mapping, { path: parsed.value.path, text, schema: survey.schemaOf(text) });
     return nativeSubtree(node, reading) ?? [];
   });
