@@ -21,8 +21,12 @@ export type OperationCause = Stored<typeof cause>;
 export const IMPACT_CLASSES = ["management-path", "whole-device", "session-reset", "delete", "ordinary"] as const;
 export type ImpactClass = (typeof IMPACT_CLASSES)[number];
 
-/** The classes that a policy can match. The operations behind an effect are `disruptive` in addition to their own class. */
-export const POLICY_CLASSES = [...IMPACT_CLASSES, "disruptive"] as const;
+/** The classes that a section counts. The operations behind an effect are `disruptive` in addition to their own class. */
+export const COUNTED_CLASSES = [...IMPACT_CLASSES, "disruptive"] as const;
+export type CountedClass = (typeof COUNTED_CLASSES)[number];
+
+/** The classes that a policy can match. A device has `unknown-effects` if its section says that effects are not computed. */
+export const POLICY_CLASSES = [...COUNTED_CLASSES, "unknown-effects"] as const;
 export type PolicyClass = (typeof POLICY_CLASSES)[number];
 
 /**

@@ -32,6 +32,7 @@ import { type PlannedCommands, gapEffects, plannedCommands } from "../../plan/cl
 import { readOnlyAlternatives } from "../../plan/cli/read-only.ts";
 import { changedLines } from "../../plan/cli/changed-lines.ts";
 import { lostSecretWarnings, ownUndoWarnings, unaskedDeleteProblem } from "../../plan/cli/extra-lines.ts";
+import { uncomputedModelEffects } from "../../services/resources/uncomputed-effects.ts";
 import { uncomputedEffects } from "../../plan/cli/roles/uncomputed-effects.ts";
 import { withDriftLines } from "../../plan/cli/drift-lines.ts";
 import {
@@ -298,6 +299,8 @@ async function storeSection(
   const assigned = await optional<ChecksDocument>(documents, target.checks, "tenure-checks/1");
   const { cli, effects = [] } = await commandsOf(request, plan);
   const { credentials, effects: loginEffects = [] } = await loginOf(request, plan);
+  const sent = plan.accepted === undefined ? operations : [];
+  const uncomputed = uncomputedModelEffects(observed.tree.schema, request.knowledge.profile, sent);
   const section = planSection({
     device: target.device.id,
     name: target.device.name,
@@ -315,7 +318,7 @@ async function storeSection(
     operations,
     ...(cli && { cli }),
     ...(credentials && { credentials }),
-    effects: [...loginEffects, ...plan.effects, ...effects],
+    effects: [...loginEffects, ...plan.effects, ...effects, ...uncomputed],
     ...sectionChecks(assigned, {
       schema: observed.tree.schema,
       profile: request.knowledge.profile,

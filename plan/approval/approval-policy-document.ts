@@ -51,7 +51,9 @@ const policySchema = z
               .array(z.enum(POLICY_CLASSES))
               .min(1)
               .optional()
-              .describe("Plans with an operation of one of these classes."),
+              .describe(
+                "Plans with an operation of one of these classes. unknown-effects: the plan says that effects are not computed.",
+              ),
             direction: z
               .array(z.enum(PLAN_DIRECTIONS))
               .min(1)

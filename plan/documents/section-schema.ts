@@ -1,6 +1,6 @@
 /** The stored form of a plan's section: what the plan does on one device. */
 import * as z from "zod/mini";
-import { IMPACT_CLASSES, POLICY_CLASSES, type PolicyClass } from "../operation.ts";
+import { IMPACT_CLASSES, COUNTED_CLASSES, type CountedClass } from "../operation.ts";
 import { anyJson, count, described, digest, marker, optional, text, texts } from "./fields.ts";
 import { finding } from "./finding-schema.ts";
 import { healthCheck, stateTerms } from "./health-check-schema.ts";
@@ -93,8 +93,8 @@ export const sectionService = z.strictObject({
 export const sectionEffect = z.strictObject({
   /**
    * A resource kind, or `reference` for another node that is still referred to. On a CLI device also `gap` between its
-   * commands, `policy` for the peers of a changed filter, `session` for Tenure's own, and `unknown` for lines whose
-   * effect is not computed. On any device, `login` for Tenure's credentials.
+   * commands, `policy` for the peers of a changed filter, `session` for Tenure's own. On any device, `login` for
+   * Tenure's credentials, and `unknown` for changes whose effect is not computed.
    */
   kind: text,
   message: text,
@@ -102,7 +102,7 @@ export const sectionEffect = z.strictObject({
   operations: texts,
 });
 
-const classCounts = Object.fromEntries(POLICY_CLASSES.map((impact) => [impact, optional(count)]));
+const classCounts = Object.fromEntries(COUNTED_CLASSES.map((impact) => [impact, optional(count)]));
 
 export const sectionSchema = z.strictObject({
   format: z.literal("tenure-plan-section/1"),
@@ -122,7 +122,7 @@ export const sectionSchema = z.strictObject({
   operations: z.array(operation),
   services: z.array(sectionService),
   /** How many operations of each class; classes that do not occur are absent. */
-  impact: z.strictObject(classCounts) as z.ZodMiniType<Partial<Record<PolicyClass, number>>>,
+  impact: z.strictObject(classCounts) as z.ZodMiniType<Partial<Record<CountedClass, number>>>,
   findings: z.array(finding),
   /** Absent where none is configured. */
   validationPolicy: optional(digest, "The validation policy applied to the findings."),

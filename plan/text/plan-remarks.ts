@@ -1,6 +1,6 @@
 /** What a person has to know of a fresh plan before anything else. */
 import type { PlanSection } from "../documents/plan-document.ts";
-import type { PolicyClass } from "../operation.ts";
+import type { CountedClass } from "../operation.ts";
 import { counted, namesText } from "./value-text.ts";
 import { type SectionRisk, writeWarnings } from "./write-text.ts";
 
@@ -21,7 +21,7 @@ export function countSection({ device, name, impact, write, operations, findings
   return { device, name, impact, write, operations: operations.length, broken, undone };
 }
 
-const DANGERS: readonly (readonly [PolicyClass, string])[] = [
+const DANGERS: readonly (readonly [CountedClass, string])[] = [
   ["management-path", "on management access"],
   ["whole-device", "on a whole device"],
   ["session-reset", "that may end sessions"],

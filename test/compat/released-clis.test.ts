@@ -33,7 +33,7 @@ const NEWER_DOCUMENTS = `{ kind: calendar, name: always, devices: [r2], zone: UT
 { kind: Native, name: native, targets: [r2], spec: { subtrees: [{ path: "/interfaces/interface[name=eth0]/enabled", value: false }] } }
 `;
 
-/** A Native resource needs a model family. */
+/** In earlier releases, a Native resource needs a model family. */
 const IETF_MODULE = {
   name: "ietf-system.yang",
   text: 'module ietf-system { namespace "urn:tenure:test:system"; prefix sys; container system { leaf note { type string; } } }',

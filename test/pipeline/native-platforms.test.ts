@@ -1,12 +1,31 @@
 /** Devices without a model family are discovered, adopted and changed as Native documents. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { commandLine } from "../support/cli/lab.ts";
 import { startSite } from "../support/pipeline-site.ts";
 import { NATIVE_PLATFORMS } from "../support/resources/without-family.ts";
 
-const site = await startSite({ skipsPauses: true });
-afterAll(() => site.stop());
+/** Only for the devices of the test of unknown effects. */
+const POLICY = {
+  kind: "approval-policy",
+  name: "careful",
+  author: "may-approve",
+  rules: [
+    { devices: ["careful"], impact: ["disruptive", "unknown-effects"], approvals: 2 },
+    { devices: ["earlier"], impact: ["disruptive"], approvals: 2 },
+  ],
+};
+
+const policyFolder = mkdtempSync(join(tmpdir(), "tenure-policy-"));
+const policy = join(policyFolder, "approvals.yaml");
+writeFileSync(policy, JSON.stringify(POLICY));
+const site = await startSite({ skipsPauses: true, config: { approval: { policy } } });
+afterAll(async () => {
+  await site.stop();
+  rmSync(policyFolder, { recursive: true });
+});
 const cli = commandLine(site);
 
 async function imported(name: string, platform: keyof typeof NATIVE_PLATFORMS) {
@@ -49,7 +68,8 @@ test("another kind is refused, with the way out", async () => {
   expect(text).toContain("no model family; use a Native resource or a template");
 });
 
-const BGP_VRF = "/bgp/instance[instance-name=default]/instance-as[as=0]/four-byte-as[as=64500]/vrfs/vrf[vrf-name=acme]";
+const BGP = "/bgp/instance[instance-name=default]/instance-as[as=0]/four-byte-as[as=64500]";
+const BGP_VRF = `${BGP}/vrfs/vrf[vrf-name=acme]`;
 
 test("one plan deletes a customer in two places, and refuses a path that the device lacks", async () => {
   const device = await imported("pe2", "IOS-XR");
@@ -60,4 +80,17 @@ test("one plan deletes a customer in two places, and refuses a path that the dev
     /^applied/u,
   );
   expect(device.configXml("running")).not.toContain("acme");
+});
+
+test("a plan says that it computed no effects, unless it is harmless, and only a policy that names them asks for more", async () => {
+  await imported("careful", "IOS-XR");
+  await imported("earlier", "IOS-XR");
+  const neighbor = `${BGP}/default-vrf/bgp-entity/neighbors/neighbor[neighbor-address=192.0.2.2]`;
+  const shutdown = await cli.ok(`set careful ${neighbor}/shutdown`);
+  expect(shutdown).toContain("Effects on traffic are not computed for this platform");
+  expect(shutdown).toContain("2 approvals");
+  expect(await cli.ok(`set earlier ${neighbor}/shutdown`)).not.toContain("2 approvals");
+  expect(await cli.ok(`set careful ${neighbor}/description spare`)).not.toMatch(/not computed|2 approvals/u);
+  await imported("pe3", "SR OS");
+  expect(await cli.ok("set pe3 /configure/log/level debug")).not.toContain("not computed");
 });

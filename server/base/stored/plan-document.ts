@@ -45,6 +45,7 @@ export async function storedSection(store: GraphStore, digest: string): Promise<
 export interface SectionFacts extends SectionCounts, Pick<PlanSection, "moduleSet"> {
   /** The parts of management access that planning did not find in the configuration. */
   readonly unidentified: readonly string[];
+  readonly hasUnknownEffects: boolean;
 }
 
 const FACTS: CacheKind<SectionFacts> = { name: "section-facts", bytes: () => 1000 };
@@ -56,6 +57,7 @@ export function sectionFacts({ store, caches }: CacheContext, digest: string): P
     const unidentified = section.findings.flatMap((each) =>
       each.kind === "management-path-unknown" ? each.missing : [],
     );
-    return { ...countSection(section), moduleSet: section.moduleSet, unidentified };
+    const hasUnknownEffects = section.effects?.some(({ kind }) => kind === "unknown") === true;
+    return { ...countSection(section), moduleSet: section.moduleSet, unidentified, hasUnknownEffects };
   });
 }

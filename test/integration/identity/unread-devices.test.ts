@@ -51,9 +51,20 @@ test("case 300: its impact comes from the change of desired state, and managemen
     "management-path",
     "ordinary",
     "r1",
+    "unknown-effects",
   ]);
-  expect(await appliedRules(await set("/system/hostname", "x"))).toEqual(["management-path", "r1", "whole-device"]);
-  expect(await appliedRules({ kind: "remove", service: "a" })).toEqual(["delete", "management-path", "r1"]);
+  expect(await appliedRules(await set("/system/hostname", "x"))).toEqual([
+    "management-path",
+    "r1",
+    "unknown-effects",
+    "whole-device",
+  ]);
+  expect(await appliedRules({ kind: "remove", service: "a" })).toEqual([
+    "delete",
+    "management-path",
+    "r1",
+    "unknown-effects",
+  ]);
 });
 
 test("a change of ownership alone counts for the device, without an impact", async () => {

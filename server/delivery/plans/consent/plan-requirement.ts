@@ -6,11 +6,13 @@ import {
   requirementOf,
 } from "../../../../plan/approval/approval-policy.ts";
 import { type TouchedService, consentOf, hasOwnerRules } from "../../../../plan/approval/team-consent.ts";
+import { uncomputedEffects } from "../../../../plan/cli/roles/uncomputed-effects.ts";
 import { compareGoal } from "../../../../plan/device/compare-device.ts";
 import type { PlanDirection, PlanHeader } from "../../../../plan/documents/plan-document.ts";
 import { classifyOperations } from "../../../../plan/impact.ts";
 import { POLICY_CLASSES, type PolicyClass } from "../../../../plan/operation.ts";
 import { effectMessages } from "../../../../services/resources/read-change.ts";
+import { uncomputedModelEffects } from "../../../../services/resources/uncomputed-effects.ts";
 import { sectionFacts } from "../../../base/stored/plan-document.ts";
 import { type DeviceInScope, type ScopeContext, planScope } from "../../../base/stored/plan-scope.ts";
 import { devicesLackingChange } from "../../../inventory/transactions/unfinished-plans.ts";
@@ -66,8 +68,8 @@ async function deviceImpact(
   const { store } = context;
   if (isDecommissioned) return ["whole-device", "delete"];
   if (section !== undefined) {
-    const { impact } = await sectionFacts(context, section);
-    return POLICY_CLASSES.filter((each) => each in impact);
+    const { impact, hasUnknownEffects } = await sectionFacts(context, section);
+    return POLICY_CLASSES.filter((each) => (each === "unknown-effects" ? hasUnknownEffects : each in impact));
   }
   if (writes === undefined) return [];
   const [record, desired] = [await store.device(device), await store.desiredDevice(device)];
@@ -82,6 +84,11 @@ async function deviceImpact(
   const rules = { managementPaths: [], sessionReset: new Set(sessionReset), wholeDevice: new Set(wholeDevice) };
   const classes = new Set<PolicyClass>(classifyOperations(operations, rules).map(({ impact }) => impact));
   if (effectMessages(profile, before.value, after.value).length > 0) classes.add("disruptive");
+  const uncomputed =
+    profile?.shell === undefined
+      ? uncomputedModelEffects(schema, profile, operations)
+      : uncomputedEffects(profile, before.value, after.value);
+  if (uncomputed.length > 0) classes.add("unknown-effects");
   // Only a session shows the address and the user of management access, so any change may touch it.
   return [...classes, "management-path"];
 }
