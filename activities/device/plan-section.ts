@@ -168,12 +168,14 @@ async function withSessionRisk(request: SectionRequest, plan: DevicePlan): Promi
   const sequence = request.write?.sequence === undefined ? undefined : commands?.planned;
   const risk = withCutNamed(await plannedRisk(request, plan.expected, sequence?.gaps), sequence?.cuts ?? []);
   const effects = risk.message === undefined ? [] : [{ kind: "session", message: risk.message, operations: [] }];
+  const sent = plan.accepted === undefined ? plan.operations : [];
+  const uncomputed = uncomputedModelEffects(request.observed.tree.schema, request.knowledge.profile, sent);
   return {
     ...plan,
     risk,
     commands,
     operations: withSessionImpact(plan.operations, risk),
-    effects: [...plan.effects, ...effects],
+    effects: [...plan.effects, ...effects, ...uncomputed],
   };
 }
 
@@ -299,8 +301,6 @@ async function storeSection(
   const assigned = await optional<ChecksDocument>(documents, target.checks, "tenure-checks/1");
   const { cli, effects = [] } = await commandsOf(request, plan);
   const { credentials, effects: loginEffects = [] } = await loginOf(request, plan);
-  const sent = plan.accepted === undefined ? operations : [];
-  const uncomputed = uncomputedModelEffects(observed.tree.schema, request.knowledge.profile, sent);
   const section = planSection({
     device: target.device.id,
     name: target.device.name,
@@ -318,7 +318,7 @@ async function storeSection(
     operations,
     ...(cli && { cli }),
     ...(credentials && { credentials }),
-    effects: [...loginEffects, ...plan.effects, ...effects, ...uncomputed],
+    effects: [...loginEffects, ...plan.effects, ...effects],
     ...sectionChecks(assigned, {
       schema: observed.tree.schema,
       profile: request.knowledge.profile,
