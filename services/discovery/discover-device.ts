@@ -20,7 +20,7 @@ import type { ResourceSource } from "./resource-candidates.ts";
 import { type StartOptions, shareOf, startOf } from "./share.ts";
 import { surveyDevice } from "./survey.ts";
 import { type TenantFinder, findTenants } from "./tenants/find-tenants.ts";
-import type { DiscoveryTarget, ProofOptions } from "./trials.ts";
+import { type DiscoveryTarget, type ProofOptions, unpacked } from "./trials.ts";
 
 export interface DiscoveryOptions extends StartOptions {
   /** Default: all. With a definition, its instances are found instead. */
@@ -39,7 +39,8 @@ export function knownKinds(list: string | undefined, refusal: (message: string) 
   });
 }
 
-export async function discoverDevice(target: DiscoveryTarget, given: DiscoveryOptions): Promise<Findings> {
+export async function discoverDevice(device: DiscoveryTarget, given: DiscoveryOptions): Promise<Findings> {
+  const target = unpacked(device);
   const options: DiscoveryOptions = { ...given, prepared: new Map() };
   const { schema, desired, isSecret } = target;
   const { definition, kinds } = options;

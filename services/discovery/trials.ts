@@ -72,6 +72,11 @@ const NO_SECRETS: SecretKeeper = {
   seal: ({ type }) => Promise.resolve({ kind: "sealed", type, keyId: "", hmac: "" }),
 };
 
+/** Discovery looks up each node many times, and packed items would be searched and decoded each time. */
+export function unpacked(target: DiscoveryTarget): DiscoveryTarget {
+  return { ...target, desired: { ...target.desired, items: new Map(target.desired.items) } };
+}
+
 /** The service name of the candidate at this index. */
 export function trialName(index: number, taken?: ReadonlySet<string>): string {
   let name = `discovered-${String(index)}`;

@@ -71,6 +71,7 @@ function waitingServices(links: readonly ServiceLink[]): ReadonlyMap<string, Wai
     if (link.existedBefore !== undefined) existed.add(item);
   }
   const waits = new Map<string, Map<string, Wait>>();
+  const sorted = new Map<string, readonly string[]>();
   const waiters = new Map<string, string[]>();
   for (const link of links) {
     const item = linkedNode(link);
@@ -82,7 +83,7 @@ function waitingServices(links: readonly ServiceLink[]): ReadonlyMap<string, Wai
       service,
       device,
       path,
-      owners: [...holders].sort(),
+      owners: getOrCreate(sorted, item, () => [...holders].sort()),
     });
     appendTo(waiters, item, service);
   }

@@ -3,6 +3,7 @@
  * missing dependency is therefore an error, usually a misspelt name, and creates nothing.
  */
 import type { Diagnostic, SourcePosition } from "../../../model/diagnostic.ts";
+import { getOrCreate } from "../../../model/grouped.ts";
 import { formatInstancePath, isAtOrBelow, parentPathText } from "../../../model/path.ts";
 import type { Yield } from "../../compile/yield.ts";
 import type { DeviceDraft } from "../draft/device-draft.ts";
@@ -24,6 +25,8 @@ export function missingParents(
   deviceName: string,
   puts: readonly PutOnDevice[],
 ): readonly Diagnostic[] {
+  // Thousands of services may depend on one node.
+  const judged = new Map<string, boolean>();
   return puts.flatMap(({ yields, instance }) =>
     yields
       .filter(
@@ -31,7 +34,7 @@ export function missingParents(
           each.relation === "depends" &&
           each.exclusive === undefined &&
           !draft.base.items.has(each.text) &&
-          standsByDependants(draft, each.text),
+          getOrCreate(judged, each.text, () => standsByDependants(draft, each.text)),
       )
       .flatMap((depends): readonly Diagnostic[] => {
         const within = yields.find(

@@ -164,10 +164,10 @@ function oneEach(yields: readonly Yield[], relation: Yield["relation"]): Yield[]
  * The item's state before any service owned it. Excludes what this submission created or a former owner left behind.
  */
 function existenceBefore(draft: DeviceDraft, path: string): ExistedBefore | undefined {
-  const owners = [
-    ...draft.linksAt(path).filter((link) => link.relation === "owns"),
-    ...draft.ownersBefore(path),
-  ].filter(needsNode);
+  const earlier = draft.ownersBefore(path);
+  // Thousands of services may share a new entry, such as the IRB port of their units.
+  if (earlier.length === 0 && !draft.base.items.has(path)) return undefined;
+  const owners = [...draft.linksAt(path).filter((link) => link.relation === "owns"), ...earlier].filter(needsNode);
   if (owners.length > 0) return owners.find((link) => link.existedBefore !== undefined)?.existedBefore;
   const base = draft.base.items.get(path);
   return base === undefined || base.retained ? undefined : { since: base.since, value: itemValue(base.item) };
