@@ -1,5 +1,6 @@
 /** Divides the configuration that no kind covers into areas, each of which becomes one Native document. */
-import { localName } from "../../model/path.ts";
+import { CLI_MODULE } from "../../codec/cli/pattern.ts";
+import { listPathText, localName } from "../../model/path.ts";
 import { pathSegments, stepOf } from "../../model/paths/path-text.ts";
 import { isUserOrdered } from "../../model/tree.ts";
 import type { ModelFamily } from "../../resources/family.ts";
@@ -22,7 +23,7 @@ const IDENTITY_MODULE = /^[a-z]\w*-[\w-]+:(?=[A-Za-z])/u;
 /**
  * The root of the area in which a node lies. Depths count from the node's scope: the innermost shared list entry above
  * it, or else the root of the model. The area is the first list entry below the scope, if that is near and stands alone.
- * Otherwise it is a container near the scope, or the scope itself.
+ * Otherwise it is a container near the scope, or the scope itself. An ordered list at the top has neither, and is its own area.
  *
  *     /configuration/system/host-name                         /configuration/system
  *     /configuration/system/services/ssh/root-login           /configuration/system/services
@@ -32,12 +33,13 @@ const IDENTITY_MODULE = /^[a-z]\w*-[\w-]+:(?=[A-Za-z])/u;
  */
 export function areaOf(path: string, rules: AreaRules): string {
   const steps = pathsDownTo(path);
-  const template = steps.find((step) => isTemplate(step, rules.family));
-  if (template !== undefined) return template;
+  const object = steps.find((step) => isTemplate(step, rules.family) || isEntryOf(step, rules.family.objectLists));
+  if (object !== undefined) return object;
   const scope = steps.map((step) => isScope(step, rules)).lastIndexOf(true);
   const below = steps.slice(scope + 1);
   const entry = below.slice(0, ENTRY_DEPTH).find((step) => rules.schemaOf(step)?.kind === "list");
   if (entry !== undefined && standsAlone(entry, rules)) return entry;
+  if (entry !== undefined && entry === steps[0] && hasOwnOrder(entry, rules)) return listPathText(entry);
   let area = steps[scope];
   for (const step of below.slice(0, CONTAINER_DEPTH)) {
     const node = rules.schemaOf(step);
@@ -55,10 +57,12 @@ export function pathsDownTo(path: string): readonly string[] {
   return pathSegments(path).map((segment) => (text += `/${segment}`));
 }
 
-/** Such as `system services` or `firewall policer gold`. */
-export function areaName(area: string): string {
+/** Such as `system services` or `firewall policer gold`. An object that lies deep is named by its first and last step. */
+export function areaName(area: string, { objectLists }: ModelFamily): string {
   const steps = pathSegments(area).map(stepOf);
-  const named = steps.length > 1 && isModelRoot(steps[0]?.name ?? "") ? steps.slice(1) : steps;
+  const all = steps.length > 1 && isModelRoot(steps[0]?.name ?? "") ? steps.slice(1) : steps;
+  const isDeep = all.length > ENTRY_DEPTH && isEntryOf(area, objectLists);
+  const named = isDeep ? [...all.slice(0, 1), ...all.slice(-1)] : all;
   const words = named.flatMap(({ name, keys }, at) => {
     const isWrapper = localName(name) === `${localName(named[at + 1]?.name ?? "")}s`;
     return isWrapper ? [] : [localName(name), ...keys.map(([, value]) => value.replace(IDENTITY_MODULE, ""))];
@@ -68,15 +72,26 @@ export function areaName(area: string): string {
 
 /** The path is an entry of one of the family's lists of templates. */
 export function isTemplate(path: string, { templates }: ModelFamily): boolean {
-  if (templates === undefined || !path.endsWith("]")) return false;
+  return isEntryOf(path, templates);
+}
+
+/** `lists` are paths without modules and keys. */
+function isEntryOf(path: string, lists: readonly string[] | undefined): boolean {
+  if (lists === undefined || !path.endsWith("]")) return false;
   const names = pathSegments(path).map((segment) => localName(stepOf(segment).name));
-  return templates.includes(names.join("/"));
+  return lists.includes(names.join("/"));
 }
 
 function isScope(step: string, { schemaOf, isShared }: AreaRules): boolean {
   const node = schemaOf(step);
   if (node?.kind === "list") return isShared(step);
   return node !== undefined && node.parent === undefined && isModelRoot(node.id);
+}
+
+/** The lines of a CLI device are ordered only because the device prints them so. */
+function hasOwnOrder(entry: string, { schemaOf }: AreaRules): boolean {
+  const list = schemaOf(entry);
+  return list !== undefined && list.module !== CLI_MODULE && isUserOrdered(list);
 }
 
 /** Ordered or numbered entries stay together, as the rules of a filter must. */

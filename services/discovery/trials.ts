@@ -1,6 +1,6 @@
 /** Takes the text of discovered documents through the reader and the first half of the put. */
 import { type Diagnostic, type Result, mapOk } from "../../model/diagnostic.ts";
-import { appendTo } from "../../model/grouped.ts";
+import { appendTo, getOrCreate } from "../../model/grouped.ts";
 import type { ValidationPolicy } from "../../model/validation/policy.ts";
 import type { DeviceQuirks } from "../../plan/device/device-quirks.ts";
 import { type InstanceTarget, type PreparedInstance, prepareInstances } from "../compile/prepare-instances.ts";
@@ -34,23 +34,33 @@ export interface DiscoveryTarget extends Omit<InstanceTarget, "desired" | "secre
   readonly desired: DesiredDevice;
   readonly services: readonly PresentService[];
   readonly quirks?: Pick<DeviceQuirks, "reserved" | "volatile">;
+  /** Its profile cannot write. */
+  readonly isReadOnly?: boolean;
   readonly policy?: ValidationPolicy | undefined;
   /** Paths of the nodes that the last read of the device left out. */
   readonly unmanaged?: readonly string[] | undefined;
 }
 
+type Prepared = Result<readonly PreparedInstance[]>;
+
 export interface ProofOptions {
   /** That of the candidates which are no resource documents. */
   readonly definition?: DefinitionDocument | undefined;
   readonly providerConfigs?: ReadonlyMap<string, ProviderConfig>;
+  /** By their text, the documents that were read. Each round of one discovery reads most of them again. */
+  readonly prepared?: Map<string, Prepared>;
   /** Called between steps, so that the process can do other work. */
   readonly breathe: () => Promise<void>;
+  /** Called at the start of each long step, with words for a progress line. */
+  readonly onStep?: ((step: string) => void) | undefined;
 }
 
 /** A candidate as a service. */
 export interface Trial {
   readonly candidate: Candidate;
   readonly name: string;
+  /** The file name in the positions of its errors. */
+  readonly source: string;
   readonly prepared: PreparedInstance;
 }
 
@@ -62,20 +72,39 @@ const NO_SECRETS: SecretKeeper = {
   seal: ({ type }) => Promise.resolve({ kind: "sealed", type, keyId: "", hmac: "" }),
 };
 
+/** Discovery looks up each node many times, and packed items would be searched and decoded each time. */
+export function unpacked(target: DiscoveryTarget): DiscoveryTarget {
+  return { ...target, desired: { ...target.desired, items: new Map(target.desired.items) } };
+}
+
+/** The service name of the candidate at this index. */
+export function trialName(index: number, taken?: ReadonlySet<string>): string {
+  let name = `discovered-${String(index)}`;
+  while (taken?.has(name) === true) name += "x";
+  return name;
+}
+
 export function readTrials(
   candidate: Candidate,
   name: string,
   { device }: DiscoveryTarget,
   options: ProofOptions,
 ): Result<readonly Trial[]> {
-  const read = readServiceDocuments(name, documentText(candidate, name, [device]));
+  const text = documentText(candidate, name, [device]);
+  const prepare = (): Prepared => preparedText(name, text, options);
+  const prepared = options.prepared === undefined ? prepare() : getOrCreate(options.prepared, text, prepare);
+  return mapOk(prepared, (all) => all.map((each) => ({ candidate, name, source: name, prepared: each })));
+}
+
+function preparedText(name: string, text: string, options: ProofOptions): Prepared {
+  const read = readServiceDocuments(name, text);
   if (read.kind === "error") return read;
   const known = read.value.flatMap((instance) => {
     if (instance.kind !== "service") return [];
     const definition = instance.ownDefinition ?? options.definition;
     return definition === undefined ? [] : [[instance, { definition, document: "" }] as const];
   });
-  return mapOk(prepareInstances(known), (all) => all.map((prepared) => ({ candidate, name, prepared })));
+  return prepareInstances(known);
 }
 
 export function compileTrials(
@@ -96,13 +125,12 @@ function presentState(target: DiscoveryTarget, { breathe, providerConfigs = new 
   return { ...present, providerConfigs: () => Promise.resolve(providerConfigs), breathe };
 }
 
-/** Each document was read as a file with the name of its service. */
 export function objectionsOf(diagnostics: readonly Diagnostic[], trials: readonly Trial[]): Objections {
-  const names = new Set(trials.map(({ name }) => name));
+  const names = new Map(trials.map(({ source, name }) => [source, name]));
   const byService = new Map<string, Diagnostic[]>();
   for (const each of diagnostics) {
     const sources = each.places.flatMap((place) => (place.kind === "source" ? place.position.source : []));
-    const services = new Set(sources.filter((source) => names.has(source)));
+    const services = new Set(sources.flatMap((source) => names.get(source) ?? []));
     for (const service of services.size > 0 ? services : [""]) appendTo(byService, service, each);
   }
   return new Map([...byService].map(([service, all]) => [service, objectionOf("refused", all)]));

@@ -1,5 +1,6 @@
 /** `tenure discover --from`: discovery on saved configurations, as if they had just been imported. */
 import { withExemptions } from "../../../model/validation/policy.ts";
+import { isReadOnlyCli } from "../../../plan/cli/read-only.ts";
 import type { Bridge } from "../../../resources/family.ts";
 import { bridgesOf, commonIds, needsId } from "../../../services/discovery/bridge-ids.ts";
 import { type DiscoveryOptions, discoverDevice, knownKinds } from "../../../services/discovery/discover-device.ts";
@@ -34,11 +35,11 @@ export async function discoverSaved(
     const own = bridgesOf(device.target);
     const index = bridges.push(own) - 1;
     if (own.some(needsId)) postponed.set(index, device);
-    else all[index] = await discoverOne(device, { kinds });
+    else all[index] = await discoverOne(session, device, { kinds });
   }
   const ids = commonIds(bridges.flat());
   for (const [index, device] of postponed)
-    all[index] = await discoverOne(device, { kinds, fleetBridges: () => Promise.resolve(ids) });
+    all[index] = await discoverOne(session, device, { kinds, fleetBridges: () => Promise.resolve(ids) });
   return all;
 }
 
@@ -54,16 +55,21 @@ function targetOf({ name, tree, profile }: SavedDevice): DiscoveryTarget {
     ...secretRules,
     readRules: profile,
     quirks: profile.quirks,
+    isReadOnly: isReadOnlyCli(profile),
     policy: withExemptions(undefined, profile.quirks.exemptions),
     unmanaged: tree.unmanaged?.map(({ path }) => path),
   };
 }
 
 async function discoverOne(
+  { terminal, progress }: Session,
   { target, unmanaged = [] }: Searched,
   options: Pick<DiscoveryOptions, "kinds" | "fleetBridges">,
 ): Promise<DeviceFindings> {
-  const findings = await discoverDevice(target, { ...options, breathe: () => Promise.resolve() });
+  const onStep = (step: string): void => {
+    if (terminal.errIsTerminal) progress.show(`discovering: ${target.device}: ${step}`);
+  };
+  const findings = await discoverDevice(target, { ...options, onStep, breathe: () => Promise.resolve() });
   const unread = unmanaged.map(({ path, message }): Skipped => ({ kind: "", name: path, reason: "unread", message }));
   return { ...findings, device: target.device, skipped: [...findings.skipped, ...unread] };
 }

@@ -4,19 +4,24 @@ import type { DeviceDiscovery } from "../../../contract/api/services/views.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { appendTo, grouped } from "../../../model/grouped.ts";
 import { withExemptions } from "../../../model/validation/policy.ts";
+import { isReadOnlyCli } from "../../../plan/cli/read-only.ts";
 import { acceptsLiteral } from "../../../plan/device/secrets/secret-rule.ts";
 import { KINDS } from "../../../resources/families.ts";
 import type { Bridge } from "../../../resources/family.ts";
 import type { BridgeIds } from "../../../resources/mapping/mapping.ts";
 import { bridgesOf, commonIds } from "../../../services/discovery/bridge-ids.ts";
 import { notInvertible } from "../../../services/discovery/definition/definition-candidates.ts";
-import { discoverDevice, knownKinds } from "../../../services/discovery/discover-device.ts";
+import { type DiscoveryOptions, discoverDevice, knownKinds } from "../../../services/discovery/discover-device.ts";
 import { OtherServices } from "../../../services/discovery/other-services.ts";
 import type { PresentService } from "../../../services/discovery/owners.ts";
+import { statedShare } from "../../../services/discovery/stated-share.ts";
+import { StoredDocuments } from "../../../services/discovery/stored-documents.ts";
+import type { Share } from "../../../services/discovery/findings.ts";
+import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import type { DiscoveryTarget } from "../../../services/discovery/trials.ts";
 import type { DefinitionDocument, ProviderConfig } from "../../../services/documents/document-types.ts";
 import { definitionReader } from "../changes/put-definitions.ts";
-import { providerConfigs } from "../changes/provider-configs.ts";
+import { providerConfigs as storedProviderConfigs } from "../changes/provider-configs.ts";
 import { desiredNow } from "../../inventory/devices/current-desired.ts";
 import { findDevice } from "../../inventory/devices/find-device.ts";
 import { deviceScope } from "../../inventory/devices/import/device-scope.ts";
@@ -31,6 +36,7 @@ interface Snapshot {
   /** By device id. */
   readonly services: ReadonlyMap<string, readonly PresentService[]>;
   readonly others: OtherServices;
+  readonly stored: StoredDocuments;
   readonly providerConfigs: ReadonlyMap<string, ProviderConfig>;
   /** Those that were asked for. */
   readonly definitions: Map<string, DefinitionDocument>;
@@ -38,44 +44,93 @@ interface Snapshot {
   readonly bridgeIds: Map<string | undefined, BridgeIds>;
 }
 
-export function discoverer(
+const snapshots = new WeakMap<GraphStore, Snapshot>();
+
+/** Throws the errors that `deviceDiscovery` would give for any device. */
+export async function checkDiscoveryQuery(store: GraphStore, query: DiscoveryQuery): Promise<void> {
+  await soughtBy(query, store, await currentSnapshot(store));
+}
+
+async function soughtBy(
+  query: DiscoveryQuery,
+  store: GraphStore,
+  snapshot: Snapshot,
+): Promise<Pick<DiscoveryOptions, "kinds" | "definition">> {
+  const kinds = knownKinds(query.kinds, badRequest);
+  if (query.definition === undefined) return { kinds };
+  if (kinds !== undefined) throw badRequest("give either kinds or a definition");
+  return { definition: await invertible(store, snapshot, query.definition) };
+}
+
+export async function deviceDiscovery(
   context: ServerContext,
-): (device: string, query: DiscoveryQuery) => Promise<DeviceDiscovery> {
+  device: string,
+  query: DiscoveryQuery,
+  onStep?: DiscoveryOptions["onStep"],
+): Promise<DeviceDiscovery> {
   const { store } = context;
-  let last: Snapshot | undefined;
-  return async (name, query) => {
-    const kinds = knownKinds(query.kinds, badRequest);
-    if (kinds !== undefined && query.definition !== undefined) throw badRequest("give either kinds or a definition");
-    const record = await findDevice(store, name);
-    const revision = await store.currentRevision();
-    const snapshot = last?.revision === revision ? last : await readSnapshot(store, revision);
-    last = snapshot;
-    const definition = query.definition === undefined ? undefined : await invertible(store, snapshot, query.definition);
-    const desired = await store.desiredDevice(record.id, { revision });
-    const reply = { device: record.name, revision };
-    if (desired === undefined) {
-      const message = "not imported yet. Run: tenure import DEVICE";
-      return { ...reply, proved: [], skipped: [{ kind: "", name: "", reason: "not-imported", message }] };
-    }
-    const profile = context.profileOf(record);
-    const target: DiscoveryTarget = {
-      id: record.id,
-      device: record.name,
-      metadata: record,
-      schema: await context.schemaOf(desired.moduleSet),
-      desired,
-      services: snapshot.services.get(record.id) ?? [],
-      isSecret: (node) => context.isSecret(record, node),
-      acceptsLiteral: (node) => acceptsLiteral(profile.quirks.secrets, node),
-      readRules: profile,
-      quirks: profile.quirks,
-      policy: withExemptions(context.validationPolicy, profile.quirks.exemptions),
-      unmanaged: (await deviceScope(store, record.id))?.unmanaged.map(({ path }) => path),
-    };
-    const fleetBridges = (): Promise<BridgeIds> => bridgesOfFleet(context, snapshot, record.chosenProfile);
-    const { others } = snapshot;
-    const options = { kinds, definition, providerConfigs: snapshot.providerConfigs, fleetBridges, others, breathe };
-    return { ...reply, ...(await discoverDevice(target, options)) };
+  const record = await findDevice(store, device);
+  const snapshot = await currentSnapshot(store);
+  const sought = await soughtBy(query, store, snapshot);
+  const target = await targetOf(context, record, snapshot);
+  const reply = { device: record.name, revision: snapshot.revision };
+  if (target === undefined) {
+    const message = "not imported yet. Run: tenure import DEVICE";
+    return { ...reply, proved: [], skipped: [{ kind: "", name: "", reason: "not-imported", message }] };
+  }
+  const fleetBridges = (): Promise<BridgeIds> => bridgesOfFleet(context, snapshot, record.chosenProfile);
+  const { others, stored, providerConfigs } = snapshot;
+  const options = { ...sought, providerConfigs, fleetBridges, others, stored, breathe, onStep };
+  return { ...reply, ...(await discoverDevice(target, options)) };
+}
+
+/**
+ * The part of a device that the stored services of an origin would rebuild: `inFiles` of `values`. Right after an
+ * adoption, it is the share that `tenure discover` gave. Undefined if the device is not imported.
+ * It costs as much as a put of the device's services, and is not cached.
+ */
+export async function originShare(
+  context: ServerContext,
+  record: DeviceRecord,
+  origin: string,
+): Promise<Share | undefined> {
+  const snapshot = await currentSnapshot(context.store);
+  const target = await targetOf(context, record, snapshot);
+  const { stored, providerConfigs } = snapshot;
+  return target && statedShare(target, { origin, stored, providerConfigs, breathe });
+}
+
+async function currentSnapshot(store: GraphStore): Promise<Snapshot> {
+  const revision = await store.currentRevision();
+  const last = snapshots.get(store);
+  const snapshot = last?.revision === revision ? last : await readSnapshot(store, revision);
+  snapshots.set(store, snapshot);
+  return snapshot;
+}
+
+async function targetOf(
+  context: ServerContext,
+  record: DeviceRecord,
+  { revision, services }: Snapshot,
+): Promise<DiscoveryTarget | undefined> {
+  const { store } = context;
+  const desired = await store.desiredDevice(record.id, { revision });
+  if (desired === undefined) return undefined;
+  const profile = context.profileOf(record);
+  return {
+    id: record.id,
+    device: record.name,
+    metadata: record,
+    schema: await context.schemaOf(desired.moduleSet),
+    desired,
+    services: services.get(record.id) ?? [],
+    isSecret: (node) => context.isSecret(record, node),
+    acceptsLiteral: (node) => acceptsLiteral(profile.quirks.secrets, node),
+    readRules: profile,
+    quirks: profile.quirks,
+    isReadOnly: isReadOnlyCli(profile),
+    policy: withExemptions(context.validationPolicy, profile.quirks.exemptions),
+    unmanaged: (await deviceScope(store, record.id))?.unmanaged.map(({ path }) => path),
   };
 }
 
@@ -124,15 +179,16 @@ async function invertible(
 
 async function readSnapshot(store: GraphStore, revision: number): Promise<Snapshot> {
   const services = new Map<string, PresentService[]>();
-  const stored = await store.services({ revision });
-  for (const { name, definition, targets, details } of stored) {
+  const all = await store.services({ revision });
+  for (const { name, definition, targets, details } of all) {
     const byDevice = grouped(details?.resources ?? [], ({ device }) => device);
     for (const device of targets) {
       const resources = byDevice.get(device)?.flatMap((each) => each.resources) ?? [];
       appendTo(services, device, { name, resources, isResource: KINDS.has(definition.name) });
     }
   }
-  const configs = await providerConfigs(await desiredNow(store));
-  const others = new OtherServices(stored, definitionReader(store));
-  return { revision, services, others, providerConfigs: configs, definitions: new Map(), bridgeIds: new Map() };
+  const configs = await storedProviderConfigs(await desiredNow(store));
+  const others = new OtherServices(all, definitionReader(store));
+  const stored = new StoredDocuments(all, (document) => store.documents.getText(document));
+  return { revision, services, others, stored, providerConfigs: configs, definitions: new Map(), bridgeIds: new Map() };
 }
