@@ -1,6 +1,7 @@
 /** The registry of model families. No other file outside `families/` may import one. */
 import type { DataSchemaNode } from "../model/schema.ts";
 import { eosCli, iosCli } from "./families/cli/family.ts";
+import { frr } from "./families/frr/family.ts";
 import { generic } from "./families/generic/family.ts";
 import { ietf } from "./families/ietf/family.ts";
 import { iosxe } from "./families/iosxe/family.ts";
@@ -14,7 +15,7 @@ import { NATIVE, nativeKind } from "./kinds/native.ts";
 import { nativeCapability } from "./mapping/native-subtrees.ts";
 
 /** In order of preference: a native model covers more of a device than its standard models do. */
-export const FAMILIES: readonly ModelFamily[] = [iosxe, junos, srlinux, openconfig, ietf, iosCli, eosCli];
+export const FAMILIES: readonly ModelFamily[] = [iosxe, junos, srlinux, openconfig, ietf, iosCli, eosCli, frr];
 
 export const GENERIC_FAMILY: ModelFamily = generic;
 

@@ -40,7 +40,7 @@ function peerFields(found: Found | UnstatedSession): Derived {
   const localAs = session?.localAs;
   const fields = {
     localAs,
-    external: (spec as PeerDocument).peerAs !== localAs,
+    external: session?.isExternal ?? (spec as PeerDocument).peerAs !== localAs,
     dynamic: "isDynamic" in found && found.isDynamic,
     withoutPolicy: withoutPolicy([...filters, ...(session?.otherFamilies ?? [])]).map(filterName),
   };

@@ -158,6 +158,8 @@ export const OTHER_PROTOCOLS = "connected, static and IGP";
 export interface PeerSession {
   /** The AS number that the peer sees. */
   readonly localAs: number | undefined;
+  /** For a device that can tell eBGP from iBGP without the peer's AS number. */
+  readonly isExternal?: boolean | undefined;
   /** The filters of the active families besides IPv4 and IPv6 unicast, by the device's names. */
   readonly otherFamilies: readonly RouteFilter<string>[];
   /** The filters of families that the device may or may not activate. */

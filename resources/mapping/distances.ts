@@ -13,6 +13,7 @@ const DISTANCES = {
   "IOS-XE": CISCO,
   "IOS-XR": CISCO,
   "NX-OS": CISCO,
+  FRR: CISCO,
   EOS: { ...CISCO, eBGP: 200 },
   Junos: JUNOS,
   "SR Linux": JUNOS,
@@ -30,11 +31,12 @@ function stateOne(root: ConfigNode, preference: number, platform: Platform | und
   const tables = platform === undefined ? Object.values(DISTANCES) : [DISTANCES[platform]];
   const [rank = "", ...others] = new Set(tables.map((distances) => rankOf(preference, distances)));
   const effect = others.length === 0 ? rank : "has an unknown rank against BGP and OSPF";
+  const isUnusable = preference === 255 && (platform === "IOS-XE" || platform === "FRR");
   root.means({
     field: "preference",
     value: String(preference),
     platform: platform ?? "other platforms",
-    effect: platform === "IOS-XE" && preference === 255 ? "keeps the route out of the routing table" : effect,
+    effect: isUnusable ? "keeps the route out of the routing table" : effect,
   });
 }
 

@@ -16,7 +16,7 @@ import { refuseLostPolicies } from "./policy-chain.ts";
 import { unreadFields } from "./unread-fields.ts";
 
 export interface PeerModel {
-  readonly peers: Capability<PeerSpec>;
+  readonly peers: Omit<Capability<PeerSpec>, "read"> & Pick<Capability<PeerDocument>, "read">;
   readonly groups: Capability<GroupSpec>;
   /** As `session.otherFamilies` names them. */
   readonly vpnNames: Readonly<Record<VpnFamily, string>>;
@@ -37,7 +37,7 @@ export function peerDocuments(model: PeerModel): Capability<PeerDocument> {
     ensure(request) {
       const { root, spec, present } = request;
       const mapped = asSpecs(request, model);
-      if (mapped.spec.peerAs === 0 && groupOf(spec, model, request) !== undefined)
+      if (mapped.spec.peerAs === 0 && lacksAs(foundGroup(spec, model, request)))
         root.refuse("InvalidArgument", "peerAs", `group ${spec.group ?? ""} has no peerAs, so the peer needs one`);
       const staying =
         mapped.spec.vpnFamilies === undefined && spec.addressFamilies !== undefined ? vpnIn(present?.spec) : [];
@@ -51,10 +51,19 @@ export function peerDocuments(model: PeerModel): Capability<PeerDocument> {
   };
 }
 
-function groupOf({ group, vrf }: PeerDocument, { groups }: PeerModel, request: ReadRequest): GroupSpec | undefined {
+function foundGroup({ group, vrf }: PeerDocument, { groups }: PeerModel, request: ReadRequest): Found<GroupSpec> | undefined {
   if (group === undefined) return undefined;
-  const all = groups.read({ ...request, names: new Set([group]) }).flatMap((each) => ("spec" in each ? each.spec : []));
-  return all.find((each) => each.name === group && each.vrf === vrf);
+  const all = groups.read({ ...request, names: new Set([group]) }).filter((each) => "spec" in each);
+  return all.find(({ spec }) => spec.name === group && spec.vrf === vrf);
+}
+
+function groupOf(peer: PeerDocument, model: PeerModel, request: ReadRequest): GroupSpec | undefined {
+  return foundGroup(peer, model, request)?.spec;
+}
+
+/** A group may accept any AS, as with FRR's `remote-as external`. */
+function lacksAs(group: Found<GroupSpec> | undefined): boolean {
+  return group !== undefined && group.unreadFields?.["peerAs"] === undefined;
 }
 
 function vpnIn(spec: Pick<PeerDocument, "addressFamilies"> | undefined): VpnFamily[] {

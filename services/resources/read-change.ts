@@ -29,7 +29,7 @@ export function changeReader(profile: DeviceProfile | undefined, ownersIn?: Refe
     const ofLines = roles ? lineEffects(new NetworkChange(roles, before, after)) : [];
     const ofKinds = change ? [...findEffects(change), ...leftoverUserEffects(change)] : [];
     // The lines of a CLI device have their own order and their own management guard.
-    const guarded = roles ? undefined : change;
+    const guarded = dialectOf(before.schema) ? undefined : change;
     return {
       effects: distinctEffects(
         withReferenceEffects(roles ? besideLineEffects(ofKinds, ofLines) : ofKinds, ofLines, context),

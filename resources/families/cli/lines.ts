@@ -31,16 +31,6 @@ export function setUnlessDefault(
   else leaf.remove();
 }
 
-/** Joins the parts that are given. */
-export function words(...parts: readonly (string | false | undefined)[]): string {
-  return parts.filter(Boolean).join(" ");
-}
-
-/** `KEYWORD VALUE`, or nothing without a value. */
-export function clause(keyword: string, value: string | number | undefined): string | undefined {
-  return value === undefined ? undefined : `${keyword} ${String(value)}`;
-}
-
 /** EOS 4.23 renamed many commands. A configuration does not name its release, so its lines decide. */
 export function hasOldEosSyntax(root: ConfigNode): boolean {
   return root.entries("vrf-definition").length > 0 || root.exists("ip-domain-name");

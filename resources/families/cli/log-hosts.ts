@@ -9,7 +9,8 @@ import { ipVersionOf } from "../../kinds/fields.ts";
 import { plainAddress } from "../../kinds/notation.ts";
 import { SYSLOG_PORT } from "../../kinds/system.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
-import { type Platform, clause, words } from "./lines.ts";
+import { clause, words } from "../../mapping/line-words.ts";
+import { type Platform } from "./lines.ts";
 import { spelledHost } from "./servers.ts";
 
 export interface Destination {

@@ -5,7 +5,8 @@
  *     username anna role network-operator secret sha512 HASH      role-secret[options=network-operator]/secret
  */
 import type { ConfigNode } from "../../mapping/config-node.ts";
-import { type Platform, clause, words } from "./lines.ts";
+import { clause, words } from "../../mapping/line-words.ts";
+import { type Platform } from "./lines.ts";
 
 export interface Attributes {
   /** Undefined for level 1, which the device does not show. */

@@ -1,4 +1,4 @@
-/** The seeded laws of a resource on IOS and EOS over the CLI. */
+/** The seeded laws of a resource on IOS, EOS and FRR over the CLI. */
 import { describe } from "vitest";
 import { CLI_SETS } from "../../support/resources/ci-sets.ts";
 import { editSuite } from "../../support/resources/edits/edit-suite.ts";

@@ -86,6 +86,7 @@ export const CI_SETS: readonly FamilyCase[] = cases.map((each) => ({
 export const CLI_SETS: readonly FamilyCase[] = [
   { family: "ios-cli", profile: "cisco-ios-cli", lacks: ["User.sshKeys"] },
   { family: "eos-cli", profile: "arista-eos-cli" },
+  { family: "frr", profile: "frr", lacks: ["VLAN", "Interface", "StaticRoute.description"] },
 ].map((each) => ({ ...each, title: each.family, paths: [], implement: /^tenure-cli$/u }));
 
 export function ciSet(family: FamilyName | CliFamilyName): FamilyCase {

@@ -1,11 +1,11 @@
-/** Resources on an IOS or EOS configuration, with the commands that the planner sends for each change. */
+/** Resources on an IOS, EOS or FRR configuration, with the commands that the planner sends for each change. */
 import { formatDiagnostic } from "../../../model/diagnostic.ts";
 import { cliModel } from "../cli/dialects.ts";
 import { ResourceLab, resource } from "./lab.ts";
 
-const PROFILES = { ios: "cisco-ios-cli", eos: "arista-eos-cli" };
+const PROFILES = { ios: "cisco-ios-cli", eos: "arista-eos-cli", frr: "frr" };
 
-export async function cliLab(platform: "ios" | "eos", config: string) {
+export async function cliLab(platform: keyof typeof PROFILES, config: string) {
   const model = await cliModel(PROFILES[platform]);
   const lab = new ResourceLab(model.schema);
   lab.profile = model.profile;

@@ -1,4 +1,5 @@
 /** Resources that together use every field of every kind. */
+import { FRR_SAMPLES } from "./frr-samples.ts";
 
 export interface Sample {
   readonly kind: string;
@@ -14,9 +15,10 @@ export const NAMING = {
   ietf: { port: "eth", lag: "bond1", loopback: "lo", svi: "vlan10" },
   "ios-cli": { port: "GigabitEthernet", lag: "Port-channel1", loopback: "Loopback0", svi: "Vlan10" },
   "eos-cli": { port: "Ethernet", lag: "Port-Channel1", loopback: "Loopback0", svi: "Vlan10" },
+  frr: { port: "eth", lag: "bond1", loopback: "lo", svi: "vlan10" },
 } as const;
 
-export type CliFamilyName = "ios-cli" | "eos-cli";
+export type CliFamilyName = "ios-cli" | "eos-cli" | "frr";
 /** Of a family with YANG modules. */
 export type FamilyName = Exclude<keyof typeof NAMING, CliFamilyName>;
 
@@ -52,9 +54,10 @@ const POLICY_RULES = {
   junos: { path: "/configuration/policy-options/policy-statement[name='edge']/then/accept" },
   "ios-cli": { lines: "spanning-tree mode mst\nvrf definition red\n address-family ipv4\n address-family ipv6" },
   "eos-cli": { lines: "vrf instance red" },
+  frr: { lines: "route-map edge permit 10" },
 };
 
-/** A service that creates the routing policy `edge`, or on a CLI device the VRF `red`. */
+/** A service that creates the routing policy `edge`, or on IOS and EOS the VRF `red`. */
 export function policyService(family: FamilyName): object[] {
   if (family === "ietf") return [];
   return [
@@ -67,6 +70,7 @@ const CLI_KINDS = ["VLAN", "Interface", "LAG", "NTP", "Syslog", "SNMP", "User"];
 const SSH_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f";
 
 export function samplesFor(family: FamilyName): Sample[] {
+  if (family === "frr") return FRR_SAMPLES;
   const { port, lag, loopback, svi } = NAMING[family];
   const both = ["ipv4", "ipv6"];
   const source = { vrf: "red", sourceAddress: "10.3.0.1" };

@@ -21,6 +21,7 @@ const hasEvpn = (family: FamilyName): boolean => family === "junos" || family ==
 function commonSpecs(family: FamilyName): Specs {
   const { loopback, port } = NAMING[family];
   if (family === "ietf") return [["Interface", { name: `${port}2` }]];
+  if (family === "frr") return [["BGP", { asn: 65001, routerId: "10.0.0.1" }]];
   if (isCli(family)) return [["Interface", { name: `${port}2`, ipv4: ["10.0.0.1/24"] }]];
   const vtep: Specs = hasEvpn(family) ? [["VTEP", { sourceInterface: loopback }]] : [];
   return [
@@ -59,6 +60,15 @@ export function tenantSpecs(family: FamilyName, id: number): Specs {
   const groupVrf = family === "iosxe" ? undefined : vrf;
   const statements = [{ name: 10, match: { prefixList: `own${id}` }, action: "accept" }];
   const evpn: Specs = hasEvpn(family) ? [["EVPNInstance", { vni: 10_000 + id, vlan: id, ...targets }]] : [];
+  const routing: Specs = [
+    ["PrefixList", { name: `own${id}`, entries: [{ prefix: `10.${id}.0.0/16` }] }],
+    ["RoutingPolicy", { name: `out${id}`, statements, otherwise: "reject" }],
+    ["StaticRoute", { prefix: `172.16.${id}.0/24`, vrf, nextHops: [{ address: `10.${id}.2.9` }] }],
+    ["BGP", { asn: 65001, routerId: `10.${id}.0.1`, vrf }],
+    ["BGPGroup", { name: `ce${id}`, vrf: groupVrf, peerAs: 64_500 + id, exportPolicy: `out${id}` }],
+    ["BGPPeer", { address: `10.${id}.2.2`, vrf: groupVrf, group: `ce${id}` }],
+  ];
+  if (family === "frr") return routing;
   return [
     ["VRF", { name: vrf, routeDistinguisher: `65001:${id}`, ...(family !== "openconfig" && targets) }],
     ...evpn,
@@ -69,12 +79,7 @@ export function tenantSpecs(family: FamilyName, id: number): Specs {
     ["LAG", { name: bundle, members: [`${port}${id}`], lacp: "active" }],
     ["Interface", { name: bundle, vrf, ipv4: [`10.${id}.3.1/24`] }],
     ["ACL", { ...acl, attach: [{ interface: unit, direction: "in" }] }],
-    ["PrefixList", { name: `own${id}`, entries: [{ prefix: `10.${id}.0.0/16` }] }],
-    ["RoutingPolicy", { name: `out${id}`, statements, otherwise: "reject" }],
-    ["StaticRoute", { prefix: `172.16.${id}.0/24`, vrf, nextHops: [{ address: `10.${id}.2.9` }] }],
-    ["BGP", { asn: 65001, routerId: `10.${id}.0.1`, vrf }],
-    ["BGPGroup", { name: `ce${id}`, vrf: groupVrf, peerAs: 64_500 + id, exportPolicy: `out${id}` }],
-    ["BGPPeer", { address: `10.${id}.2.2`, vrf: groupVrf, group: `ce${id}` }],
+    ...routing,
   ];
 }
 

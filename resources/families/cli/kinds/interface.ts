@@ -13,7 +13,8 @@ import { warnOfMemberAddresses, warnOfVirtualAddresses } from "../../../mapping/
 import { trunkOf } from "../../../mapping/trunk-vlans.ts";
 import { fromTemplate, unreadFields } from "../../../mapping/unread-fields.ts";
 import { claimAddresses, otherAddress, prefixesOf, setIpv4, setIpv6 } from "../addresses.ts";
-import { type Platform, unmatchedLines, unmatchedReason, words } from "../lines.ts";
+import { words } from "../../../mapping/line-words.ts";
+import { type Platform, unmatchedLines, unmatchedReason } from "../lines.ts";
 import { readMtu, setMtu, statesMtu } from "../mtu.ts";
 import { ignoresAddresses, isSwitched, makeRouted, makeSwitched } from "../port-layer.ts";
 import { allPorts, bundleOf, isSwitchable, portNamed, setVrf, vrfOf } from "../ports.ts";

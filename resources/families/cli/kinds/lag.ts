@@ -6,7 +6,8 @@ import { common } from "../../../mapping/common-value.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { unreadFields } from "../../../mapping/unread-fields.ts";
 import { hasAddresses } from "../addresses.ts";
-import { type Platform, refuseUnmatched, setUnlessDefault, unmatchedLines, unmatchedReason, words } from "../lines.ts";
+import { words } from "../../../mapping/line-words.ts";
+import { type Platform, refuseUnmatched, setUnlessDefault, unmatchedLines, unmatchedReason } from "../lines.ts";
 import { BUNDLE_TYPES, allPorts, bundleOf, portNamed, vrfOf } from "../ports.ts";
 import { sharedLines } from "../switchport.ts";
 

@@ -8,15 +8,8 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { replacedServer } from "../../../mapping/log-severity.ts";
 import { MIXED_SOURCES, unreadServer } from "../../../mapping/servers.ts";
 import { unreadFields } from "../../../mapping/unread-fields.ts";
-import {
-  type Platform,
-  clause,
-  hasOldEosSyntax,
-  refuseUnmatched,
-  unmatchedLines,
-  unmatchedReason,
-  words,
-} from "../lines.ts";
+import { clause, words } from "../../../mapping/line-words.ts";
+import { type Platform, hasOldEosSyntax, refuseUnmatched, unmatchedLines, unmatchedReason } from "../lines.ts";
 import { requireServerVrf, sourceAddressOf, sourceInterface, spelledHost } from "../servers.ts";
 
 type Request = ResourceRequest<NtpSpec>;

@@ -6,7 +6,8 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { SEVERITY_KEYWORDS, replacedServer } from "../../../mapping/log-severity.ts";
 import { refuseTransport, unreadServer } from "../../../mapping/servers.ts";
 import { unreadFields } from "../../../mapping/unread-fields.ts";
-import { type Platform, clause, refuseUnmatched, unmatchedLines, unmatchedReason } from "../lines.ts";
+import { clause } from "../../../mapping/line-words.ts";
+import { type Platform, refuseUnmatched, unmatchedLines, unmatchedReason } from "../lines.ts";
 import { type LogHost, claimLogHosts, logHostLine, logHostOf, logHosts } from "../log-hosts.ts";
 import { isAddress, requireServerVrf, sourceAddressOf, sourceInterface } from "../servers.ts";
 
