@@ -20,6 +20,16 @@ export function linesIn(block: ConfigNode): ConfigNode[] {
   return block.children().filter(({ schema }) => schema?.kind !== "leaf" || !schema.isKey);
 }
 
+/** Desired state keeps a list or a neighbor after its last line is deleted, but the router does not. */
+export function shownEntries(block: ConfigNode, list: string): ConfigNode[] {
+  return block.entries(list).filter((entry) => linesIn(entry).length > 0);
+}
+
+/** The lines of an address family, likewise without its empty neighbors. */
+export function shownLines(block: ConfigNode): ConfigNode[] {
+  return linesIn(block).filter((line) => line.name !== "neighbor" || linesIn(line).length > 0);
+}
+
 /** The entries of a prefix list, community list or AS path list, in the order of their numbers. */
 export function rulesOf(list: ConfigNode): ConfigNode[] {
   return list.entries("seq").sort((a, b) => Number(a.key) - Number(b.key));

@@ -29,6 +29,7 @@ export const INOUT = { import: "in", export: "out" } as const;
 export const CLIENT = "route-reflector-client";
 /** How FRR 10 shows a TTL of 255. */
 export const UNLIMITED_HOPS = "ebgp-multihop-unlimited";
+export const SHUTDOWN_LINES = ["shutdown", "shutdown-message"] as const;
 export const MAX_HOPS = 255;
 export const SESSION_LINES = {
   peerAs: "remote-as",
@@ -63,6 +64,10 @@ export function isGroup(entry: ConfigNode): boolean {
 
 export function isUnnumbered(entry: ConfigNode): boolean {
   return !isGroup(entry) && !ipAddress.safeParse(entry.key).success;
+}
+
+export function isShutDown(entry: ConfigNode): boolean {
+  return SHUTDOWN_LINES.some((line) => entry.exists(line));
 }
 
 function chainIn(block: ConfigNode, { name, group }: Neighbor): Chain {

@@ -9,6 +9,7 @@ import { type ConfigNode, EXISTING_SECRET } from "../../mapping/config-node.ts";
 import { wantedNeighbors } from "../../mapping/neighbors.ts";
 import { inexpressible } from "../../mapping/unread-fields.ts";
 import { BLOCKS, type Instance, blocksOf, instancesOf, unreadViews } from "./instances.ts";
+import { linesIn } from "./lines.ts";
 import { RANGES } from "./members.ts";
 import {
   CLIENT,
@@ -23,6 +24,7 @@ import {
   isActive,
   isExternal,
   isGroup,
+  isShutDown,
   isUnnumbered,
   neighborOf,
   remoteAsOf,
@@ -33,14 +35,13 @@ import {
 
 type Peer = Found<PeerDocument>;
 
-export const SHUTDOWN_LINES = ["shutdown", "shutdown-message"] as const;
 const UNSPECIFIED = { ipv4: "0.0.0.0", ipv6: "::" } as const;
 const DYNAMIC = "the peer is dynamic";
 
 export function readPeers({ root, names }: ReadRequest): (Peer | Unread)[] {
   const peers = instancesOf(root).flatMap((instance) => [
     ...wantedNeighbors(instance.node.entries("neighbor"), names)
-      .filter((entry) => !isGroup(entry))
+      .filter((entry) => !isGroup(entry) && linesIn(entry).length > 0)
       .map((entry) => readEntry(instance, entry)),
     ...instance.node.entries(RANGES).map((range) => readRange(instance, range)),
   ]);
@@ -56,7 +57,9 @@ function readEntry(instance: Instance, entry: ConfigNode): Peer | Unread {
     return { ...subject, nodes, reason: "it has no remote AS" };
   if (isUnnumbered(entry)) {
     const session = (): UnstatedSession => dynamicSession(readPeer(neighbor, UNSPECIFIED.ipv6), subject, nodes);
-    return { ...subject, nodes, reason: "it is unnumbered", sessions: () => [session()] };
+    // Its lines in the address families belong to the BGPDynamicPeer alone.
+    const own = neighbor.group === undefined ? nodes : [entry];
+    return { ...subject, nodes: own, reason: "it is unnumbered", sessions: () => [session()] };
   }
   const peer = readPeer(neighbor, subject.name);
   if (ownAs === undefined || asNumberOf(instance, ownAs) !== undefined) return peer;
@@ -93,7 +96,7 @@ function readPeer(neighbor: Neighbor, address: string): Peer {
     group,
     vrf: instance.vrf,
     description: entry.value("description"),
-    enabled: !chain.some((each) => SHUTDOWN_LINES.some((line) => each.exists(line))),
+    enabled: !chain.some(isShutDown),
     ...sessionFields(neighbor),
     password: entry.secret("password"),
     routeReflectorClient: common(clients),
@@ -114,6 +117,7 @@ function readPeer(neighbor: Neighbor, address: string): Peer {
     ...(inheritsPassword && { inherited: { password: EXISTING_SECRET } }),
     unreadFields: {
       ...inexpressible(spec, { ...configuredFields(neighbor), routeReflectorClient: clients.includes(true) }),
+      ...(isExternal(neighbor) === undefined && { external: "the peer has remote-as auto" }),
       ...(inheritsPassword && { password: "it is inherited" }),
     },
   };

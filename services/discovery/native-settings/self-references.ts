@@ -21,7 +21,7 @@ export interface Spellers {
 const UNIT_LABEL = /^(?:unit|subinterface)$/u;
 
 export function spellersOf({ kind, spec }: ReadObject): Spellers {
-  const names = references(spec, ["name", "address", "prefix"]);
+  const names = references(spec, ["name", "address", "prefix", ...(kind === "BGPDynamicPeer" ? ["interface"] : [])]);
   const keys = references(spec, ["vrf", "asn", "vni", "id"]);
   const { port, unit } = splitName(kind === "Interface" ? String(valuesAt(spec, "name")[0]) : "");
   if (port !== "" && unit === 0) names.set(`${port}.0`, "${self.name}.0");

@@ -3,10 +3,13 @@ import { type Location, parentOf } from "../../../resources/mapping/location.ts"
 
 /** These objects are several entries of one list. */
 const WITHOUT_ENTRY: ReadonlySet<string> = new Set(["NTP", "DNS", "Syslog", "SNMP"]);
+/** So is a route map of FRR, whose first entry changes with its statements. */
+const ROUTE_MAP_ENTRY = "/tenure-cli:route-map[";
 
 /** `nodes` are those that the family reads for the object. The entry of a LAG is its interface. */
 export function objectEntry(kind: string, [first]: readonly Location[]): Location | undefined {
-  return first === undefined || WITHOUT_ENTRY.has(kind) ? undefined : entryAtOrAbove(first);
+  if (first === undefined || WITHOUT_ENTRY.has(kind) || first.text.startsWith(ROUTE_MAP_ENTRY)) return undefined;
+  return entryAtOrAbove(first);
 }
 
 /** Starts the path of a setting at a part of the object, whichever name it has: `@vxlan-interface/egress`. */

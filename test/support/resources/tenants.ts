@@ -16,6 +16,9 @@ export interface Document {
 
 type Specs = readonly (readonly [kind: string, spec: object])[];
 
+/** Desired state keeps the block of an FRR VRF after its last route. No router shows it. */
+export const EMPTY_BLOCK = /^\/tenure-cli:vrf\[name='\w+'\] ?$/u;
+
 const hasEvpn = (family: FamilyName): boolean => family === "junos" || family === "srlinux";
 
 function commonSpecs(family: FamilyName): Specs {

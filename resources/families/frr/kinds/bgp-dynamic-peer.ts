@@ -1,4 +1,5 @@
 /** Listen ranges, and unnumbered peers that are in a group. */
+import { z } from "zod";
 import type { Capability, Found, ResourceRequest, Unread } from "../../../family.ts";
 import { type DynamicPeerSpec, dynamicPeerKind } from "../../../kinds/bgp-group.ts";
 import { named } from "../../../kinds/kind.ts";
@@ -8,6 +9,7 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { checked, obstacles } from "../../../mapping/whole-objects.ts";
 import { words } from "../../../mapping/line-words.ts";
 import { type Instance, findInstance, instancesOf, requireInstance, unreadViews } from "../instances.ts";
+import { shownEntries } from "../lines.ts";
 import { RANGES, neighborParts, requireGroup, warnOfMissingPolicies } from "../members.ts";
 import {
   type Neighbor,
@@ -15,6 +17,8 @@ import {
   asNumberOf,
   entriesOf,
   firstIn,
+  isGroup,
+  isShutDown,
   isUnnumbered,
   neighborOf,
   remoteAsOf,
@@ -24,12 +28,13 @@ import { setRemoteAs } from "../session.ts";
 
 type Request = ResourceRequest<DynamicPeerSpec>;
 
+const layoutSchema = z.strictObject({ v6only: z.literal(true).optional() });
+
 export const dynamicPeerCapability: Capability<DynamicPeerSpec> = {
   read: ({ root }) => [
     ...instancesOf(root).flatMap((instance) => [
       ...instance.node.entries(RANGES).map((range) => readRange(instance, range)),
-      ...instance.node
-        .entries("neighbor")
+      ...shownEntries(instance.node, "neighbor")
         .filter(isUnnumbered)
         .map(({ key }) => readUnnumbered(neighborOf(instance, key))),
     ]),
@@ -40,7 +45,7 @@ export const dynamicPeerCapability: Capability<DynamicPeerSpec> = {
     const instance = requireInstance(root, spec.vrf);
     if (instance === undefined) return;
     const group = requireGroup(instance, spec.group);
-    if (group.exists() && remoteAsOf(group) === undefined && spec.allowedAs === undefined)
+    if (isGroup(group) && remoteAsOf(group) === undefined && spec.allowedAs === undefined)
       root.refuse("InvalidArgument", "group", `group ${spec.group} needs peerAs for dynamic peers`);
     const member = neighborOf(instance, nameOf(spec), spec.group);
     if (spec.prefix === undefined) setUnnumbered(member, request);
@@ -53,6 +58,7 @@ export const dynamicPeerCapability: Capability<DynamicPeerSpec> = {
     return [instance.node.for("interface").at("neighbor", nameOf(spec))];
   },
   partsOf: neighborParts,
+  layoutSchema,
   notes: { allowedAs: "one number, with interface" },
 };
 
@@ -67,15 +73,19 @@ function setRange({ node }: Instance, prefix: string, { root, spec }: Request): 
   for (const other of node.entries(RANGES)) if (other.key === range.key && other.text !== range.text) other.drop();
 }
 
-function setUnnumbered(member: Neighbor, { root, spec }: Request): void {
+function setUnnumbered(member: Neighbor, { root, spec, layout }: Request): void {
   const entry = sessionChain(member)[0].for("interface");
-  if (entry.exists("is-group")) root.refuse("InvalidArgument", "interface", `a group is named ${member.name}`);
-  const isIpv6Only = entry.value("interface")?.startsWith("v6only") === true;
-  entry.set("interface", words(isIpv6Only && "v6only", "peer-group", spec.group), "group");
+  if (isGroup(entry)) root.refuse("InvalidArgument", "interface", `a group is named ${member.name}`);
+  const v6only = entry.exists("interface") ? isIpv6Only(entry) : layoutSchema.parse(layout).v6only;
+  entry.set("interface", words(v6only && "v6only", "peer-group", spec.group), "group");
   const [asn, second] = spec.allowedAs ?? [];
   if (typeof asn === "string" || second !== undefined)
     root.refuse("UnsupportedField", "allowedAs", "FRR takes one AS number; for any, give the group remote-as external");
   else setRemoteAs(member, asn, "allowedAs");
+}
+
+function isIpv6Only(entry: ConfigNode): boolean {
+  return entry.value("interface")?.startsWith("v6only") === true;
 }
 
 function readRange({ node, vrf }: Instance, range: ConfigNode): Found<DynamicPeerSpec> | Unread {
@@ -93,8 +103,10 @@ function readUnnumbered(member: Neighbor): Found<DynamicPeerSpec> | Unread {
   const asn = asNumberOf(instance, ownAs);
   const problem = obstacles(
     firstIn(chain, remoteAsOf) === undefined && "it has no remote AS",
+    isShutDown(chain[0]) && "it is shut down",
     ownAs !== undefined && asn === undefined && `it has remote-as ${ownAs}`,
   );
   const spec = { interface: name, group, vrf: instance.vrf, allowedAs: asn === undefined ? undefined : [asn] };
-  return checked(dynamicPeerKind, spec, nodes, problem);
+  const peer = checked(dynamicPeerKind, spec, nodes, problem);
+  return "reason" in peer ? peer : { ...peer, layout: () => ({ v6only: isIpv6Only(chain[0]) || undefined }) };
 }

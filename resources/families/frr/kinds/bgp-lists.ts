@@ -11,7 +11,7 @@ import { fromTextPattern, refuseOtherCommunities, textPattern } from "../../../m
 import { checked, obstacles } from "../../../mapping/whole-objects.ts";
 import { membersIn, membersText } from "../communities.ts";
 import { instancesOf } from "../instances.ts";
-import { rulesOf } from "../lines.ts";
+import { rulesOf, shownEntries } from "../lines.ts";
 
 const NAMED = "bgp-community-list";
 const NUMBERED = "bgp-numbered-community-list";
@@ -25,7 +25,7 @@ const PERMIT = "permit ";
 export function communityListNamed(root: ConfigNode, name: string): ConfigNode {
   if (/^\d+$/u.test(name)) return root.at(NUMBERED, name);
   const expanded = root.at(NAMED, "expanded", name);
-  return expanded.exists() ? expanded : root.at(NAMED, "standard", name);
+  return rulesOf(expanded).length > 0 ? expanded : root.at(NAMED, "standard", name);
 }
 
 export function pathListNamed(root: ConfigNode, name: string): ConfigNode {
@@ -34,7 +34,7 @@ export function pathListNamed(root: ConfigNode, name: string): ConfigNode {
 
 export const communityListCapability: Capability<CommunityListSpec> = {
   read: ({ root }) => [
-    ...[...root.entries(NAMED), ...root.entries(NUMBERED)].map(readCommunityList),
+    ...[...shownEntries(root, NAMED), ...shownEntries(root, NUMBERED)].map(readCommunityList),
     ...otherLists(root, "large-community"),
     ...otherLists(root, "extcommunity"),
   ],
@@ -52,7 +52,7 @@ export const communityListCapability: Capability<CommunityListSpec> = {
 
 export const asPathListCapability: Capability<AsPathListSpec> = {
   read: ({ root }) =>
-    root.entries(PATH_LISTS).map((list) => {
+    shownEntries(root, PATH_LISTS).map((list) => {
       const patterns = permitted(list).map(fromTextPattern);
       const isDotted = patterns.some((pattern) => needsDots(root, pattern));
       const problem = obstacles(denies(list), isDotted && DOTTED);
@@ -103,7 +103,7 @@ function readCommunityList(list: ConfigNode): Found<CommunityListSpec> | Unread 
 }
 
 function otherLists(root: ConfigNode, type: string): Unread[] {
-  const lists = [...root.entries(`bgp-${type}-list`), ...root.entries(`bgp-numbered-${type}-list`)];
+  const lists = [...shownEntries(root, `bgp-${type}-list`), ...shownEntries(root, `bgp-numbered-${type}-list`)];
   return lists.map((list) => ({
     name: `${list.keys.at(-1) ?? ""} (${type})`,
     nodes: [list],

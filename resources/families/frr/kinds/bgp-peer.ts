@@ -8,6 +8,7 @@ import { BLOCKS, findInstance, requireInstance } from "../instances.ts";
 import { neighborParts, requireGroup, warnOfMissingPolicies } from "../members.ts";
 import {
   type Neighbor,
+  SHUTDOWN_LINES,
   activeFamilies,
   filtersOf,
   inheritsFamily,
@@ -15,7 +16,7 @@ import {
   neighborOf,
   sessionChain,
 } from "../neighbor.ts";
-import { SHUTDOWN_LINES, readPeers } from "../read-peers.ts";
+import { readPeers } from "../read-peers.ts";
 import { CLAUSE_PATH } from "../route-map.ts";
 import { type FamilyEdit, setFamilies } from "../session-families.ts";
 import { type Settings, setFlag, setSession } from "../session.ts";

@@ -1,4 +1,7 @@
-/** An instance has no switch for an address family. It has those that are active by default, or that have a line. */
+/**
+ * An instance has no switch for an address family. It is read with the families that redistribute routes or limit paths,
+ * so that these fields have a value although another family has only peers.
+ */
 import { type Capability, type Found, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
 import { type BgpSpec, instanceLabel } from "../../../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
@@ -12,7 +15,7 @@ import {
 import { common } from "../../../mapping/common-value.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { BLOCKS, type Instance, familyBlock, instancesOf, isActiveByDefault, unreadViews } from "../instances.ts";
-import { linesIn } from "../lines.ts";
+import { shownLines } from "../lines.ts";
 
 type Request = ResourceRequest<BgpSpec>;
 
@@ -39,11 +42,11 @@ export const bgpCapability: Capability<BgpSpec> = {
     const hasSettings = spec.maximumPaths !== undefined || spec.redistribute.length > 0;
     if (hasSettings && listed.length === 0)
       root.refuse("InvalidArgument", "addressFamilies", "the instance has no unicast address family; list one");
-    if (!listed.every((version) => byDefault.includes(version))) root.deviates("addressFamilies");
+    if (!hasSettings || spec.maximumPaths === MAX_PATHS) root.deviates("addressFamilies");
   },
   delete: ownedNodesOnly,
   notes: {
-    addressFamilies: "stored only through their settings and peers",
+    addressFamilies: "stored only through maximumPaths and redistribute",
     maximumPaths: "up to 256, which is FRR's default",
   },
 };
@@ -70,7 +73,7 @@ function setFamily(block: ConfigNode, { maximumPaths, redistribute }: BgpSpec): 
 function leaveFamily(block: ConfigNode, version: IpVersion): void {
   block.drop(PATHS);
   const isOwn = ({ name, key }: ConfigNode): boolean => name === PATHS || key === "connected" || key === "static";
-  if (linesIn(block).every(isOwn)) return;
+  if (shownLines(block).every(isOwn)) return;
   block.deviates("addressFamilies", `${version} stays active for its peers and other settings`);
 }
 
@@ -87,10 +90,11 @@ function relaxMultipath({ node }: Instance, request: Request): void {
 
 function readInstance(instance: Instance): Found<BgpSpec> {
   const { node, asn, vrf } = instance;
-  const versions = IP_VERSIONS.filter(
-    (version) => isActiveByDefault(instance, BLOCKS[version]) || familyBlock(instance, BLOCKS[version]).exists(),
-  );
-  const blocks = versions.map((version) => familyBlock(instance, BLOCKS[version]));
+  const blockOf = (version: IpVersion): ConfigNode => familyBlock(instance, BLOCKS[version]);
+  const used = IP_VERSIONS.filter((version) => isActiveByDefault(instance, BLOCKS[version]) || shownLines(blockOf(version)).length > 0);
+  const configured = used.filter((version) => blockOf(version).exists(PATHS) || sourcesIn(blockOf(version)).length > 0);
+  const versions = configured.length > 0 ? configured : used.slice(0, 1);
+  const blocks = versions.map(blockOf);
   const { redistribute, unreadFields } = readRedistribution(blocks.map(sourcesIn));
   const limits = blocks.map((block) => block.number(PATHS));
   const spec = {
@@ -101,7 +105,9 @@ function readInstance(instance: Instance): Found<BgpSpec> {
     maximumPaths: common(limits),
     redistribute,
   };
-  return { spec, nodes: [node], unreadFields: { ...unreadFields, ...unreadLimit(limits) } };
+  const other = used.find((version) => !versions.includes(version));
+  const understated = other && { addressFamilies: `the instance also has ${other}, without redistribute or maximumPaths` };
+  return { spec, nodes: [node], unreadFields: { ...unreadFields, ...unreadLimit(limits), ...understated } };
 }
 
 function sourcesIn(block: ConfigNode): string[] {

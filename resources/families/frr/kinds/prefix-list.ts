@@ -13,7 +13,7 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { numberEntries } from "../../../mapping/entry-places.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
 import { clause, words } from "../../../mapping/line-words.ts";
-import { rulesOf } from "../lines.ts";
+import { rulesOf, shownEntries } from "../lines.ts";
 
 const LISTS = { ipv4: "ip-prefix-list", ipv6: "ipv6-prefix-list" } as const;
 const ANY = { ipv4: "0.0.0.0/0 le 32", ipv6: "::/0 le 128" } as const;
@@ -31,8 +31,7 @@ export function listVersions(root: ConfigNode, name: string): IpVersion[] {
 export const prefixListCapability: Capability<PrefixListSpec> = {
   read: ({ root, names }) =>
     IP_VERSIONS.flatMap((version) =>
-      root
-        .entries(LISTS[version])
+      shownEntries(root, LISTS[version])
         .filter(({ key }) => names?.has(key) !== false)
         .map((list) => readList(list, version)),
     ),

@@ -1,5 +1,7 @@
+import { z } from "zod";
 import { grouped } from "../../../../model/grouped.ts";
 import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
+import { integer } from "../../../kinds/fields.ts";
 import { type PolicySpec, type PolicyStatement, policyKind } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { meaningOf, numberEntries } from "../../../mapping/entry-places.ts";
@@ -25,6 +27,10 @@ const FEATURES = [
   "action continue",
 ];
 const OPEN_END = "FRR accepts a route that continues past the last entry";
+/** Without a layout, `otherwise: accept` follows the last statement at this distance. */
+const STEP = 10;
+
+const layoutSchema = z.strictObject({ lastEntry: integer(1, MAX_SEQUENCE).optional() });
 
 export const policyCapability: Capability<PolicySpec> = {
   read: ({ root, names }) =>
@@ -42,11 +48,13 @@ export const policyCapability: Capability<PolicySpec> = {
     root.exclusive([ROUTE_MAP], { leaf: "name", values: [spec.name] });
   },
   needsAnyEntry: RULE_PATH,
+  layoutSchema,
   delete: ownedNodesOnly,
   notes: { statements: "names are ascending numbers", otherwise: "accept is a last entry; no continue" },
 };
 
-function wantedClauses({ root, spec }: Request): Clause[] | undefined {
+function wantedClauses(request: Request): Clause[] | undefined {
+  const { root, spec } = request;
   if (spec.otherwise === "continue")
     root.refuse("UnsupportedField", "otherwise", "a route map accepts or rejects every route");
   const clauses = spec.statements.map(({ name, ...rest }) => ({
@@ -58,11 +66,18 @@ function wantedClauses({ root, spec }: Request): Clause[] | undefined {
     root.refuse("UnsupportedField", "statements", message);
     return undefined;
   }
-  if (spec.otherwise === "accept") return means(clauses.at(-1), ACCEPT_ALL) ? clauses : [...clauses, ACCEPT_ALL];
+  if (spec.otherwise === "accept") return means(clauses.at(-1), ACCEPT_ALL) ? clauses : [...clauses, openEnd(request, clauses)];
   if (clauses.at(-1)?.action === "continue")
     root.refuse("UnsupportedField", "statements", `${OPEN_END}; add a last statement that rejects`);
   // A route map without entries does not exist.
   return clauses.length === 0 ? [REJECT_ALL] : clauses;
+}
+
+/** The layout numbers it only in a map whose entries the resource chose. */
+function openEnd({ layout, existing }: Request, clauses: readonly Clause[]): Clause {
+  const { lastEntry = 0 } = layoutSchema.parse(layout);
+  const isFree = existing === undefined && lastEntry > (clauses.at(-1)?.sequence ?? 0);
+  return isFree ? { ...ACCEPT_ALL, sequence: lastEntry } : ACCEPT_ALL;
 }
 
 function refuseStatements({ root, spec }: Request): void {
@@ -98,7 +113,7 @@ function writeClauses({ root: device, spec, present }: Request, wanted: readonly
     const old = continues ? before.get(was?.sequence ?? key) : undefined;
     const node = root.at(ROUTE_MAP, spec.name, key);
     if (old !== undefined) lost.delete(sequenceOf(old));
-    writeClause(root, node, entry, old ?? (node.isNotation ? node : undefined));
+    writeClause(root, node, entry, old ?? (node.at("description").isNotation ? node : undefined));
   }
   if (lost.size > 0) root.warn("statements", `deletes the description of entry ${[...lost].join(", ")}`);
 }
@@ -122,5 +137,8 @@ function readMap(root: ConfigNode, name: string, nodes: readonly ConfigNode[]): 
     ...rest,
   }));
   const spec: PolicySpec = { name, statements, otherwise: endsOpen ? "accept" : "reject" };
-  return checked(policyKind, spec, nodes, obstacles(...problems, continuesAtEnd && OPEN_END));
+  const map = checked(policyKind, spec, nodes, obstacles(...problems, continuesAtEnd && OPEN_END));
+  const last = clauses.at(-1)?.sequence;
+  const isUsual = !endsOpen || last === (clauses.at(-2)?.sequence ?? 0) + STEP;
+  return "reason" in map ? map : { ...map, layout: () => ({ lastEntry: isUsual ? undefined : last }) };
 }

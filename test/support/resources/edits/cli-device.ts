@@ -1,5 +1,6 @@
 /** What a CLI device makes of a lab's configuration. */
-import { dialectOf } from "../../../../codec/cli/dialect.ts";
+import { type Dialect, dialectOf } from "../../../../codec/cli/dialect.ts";
+import { type Pattern, hasAnyRule } from "../../../../codec/cli/pattern.ts";
 import { configText } from "../../../../codec/cli/print-lines.ts";
 import { type Result, formatDiagnostic, ok } from "../../../../model/diagnostic.ts";
 import type { InstancePath } from "../../../../model/path.ts";
@@ -22,15 +23,24 @@ function asShown(tree: DataTree): Result<DataTree> {
  * beside an address or in a LAG member alone. A secret is no such setting either, because a put stores it encrypted.
  */
 export function isPlausibleSetting(tree: DataTree, path: InstancePath): boolean {
-  if (dialectOf(tree.schema) === undefined) return true;
+  const dialect = dialectOf(tree.schema);
+  if (dialect === undefined) return true;
   const node = findNode(tree, path)!;
   if (node.schema.extensions.some(({ name }) => name === "secret")) return false;
+  if (isEntangled(dialect, path)) return false;
   const siblings = [...childrenIn(findNode(tree, path.slice(0, 1))!).values()];
   const decidesLayer = siblings.some(({ schema }) => ["ip-address", "channel-group"].includes(schema.name));
   if (decidesLayer && path[1]?.name.startsWith("switchport") === true) return false;
   const shown = asShown(tree);
   const again = shown.kind === "ok" ? findNode(shown.value, path) : undefined;
   return again !== undefined && (node.kind !== "leaf" || pathText(again.value) === pathText(node.value));
+}
+
+/** FRR shows many lines only beside others, or adds others for them, so it would never have one of these alone. */
+function isEntangled({ root, isComplete }: Dialect, path: InstancePath): boolean {
+  let pattern: Pattern = root;
+  for (const { name } of path) pattern = pattern.children.get(name) ?? pattern;
+  return isComplete && hasAnyRule(pattern, "adds", "owns", "drops", "hidden", "excludes");
 }
 
 /** Why the planner has no commands for the change. A lab starts without ports, so a new one is no reason. */

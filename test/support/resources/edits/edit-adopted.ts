@@ -16,8 +16,8 @@ export interface EditOptions {
 
 /** Removes the service. Also, from the same start, makes an edit with each operation, and sometimes a second step. */
 export async function editAdopted(adopted: Trial, { shape, random, tally, isBrief }: EditOptions): Promise<void> {
-  await tally.guard(() => {
-    tally.count(adopted.fork().remove());
+  await tally.guard(async () => {
+    tally.count(await adopted.fork().remove());
   });
   const open = drawEdits(adopted.kind, adopted.spec, shape, random);
   while (open.length > 0) {
@@ -32,7 +32,7 @@ export async function editAdopted(adopted: Trial, { shape, random, tally, isBrie
       if ((await put(first!)) === "refused") return;
       if (isBrief === true) open.length = 0;
       const next = random.below(4);
-      if (next === 0) tally.count(trial.remove());
+      if (next === 0) tally.count(await trial.remove());
       const seconds = next === 1 ? drawEdits(trial.kind, trial.spec, shape, random) : [];
       if (seconds.length > 0) await put(random.of(seconds));
     });

@@ -4,11 +4,12 @@ import { runCount, testSeed } from "../../seed.ts";
 import type { FamilyCase } from "../family-suite.ts";
 import { SampleEdits, samplesOf } from "./sample-edits.ts";
 import { Tally } from "./tally.ts";
+import type { Limits } from "./trial.ts";
 
 /** Full runs. Without any, each kind gets a brief one. */
 export const RUNS = Number(process.env["TENURE_EDIT_RUNS"] ?? runCount(0, 10));
 
-export function editSuite(set: FamilyCase): void {
+export function editSuite(set: FamilyCase & Limits): void {
   describe("edits", () => {
     const total = new Tally();
     let edits: SampleEdits;

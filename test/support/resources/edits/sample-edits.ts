@@ -37,9 +37,10 @@ const REFERRED = new Set([
 /** A filter states all its entries, whatever `exclusive` says. */
 const WHOLE_LISTS = new Set(["entries", "statements", "members", "patterns"]);
 
-/** A Junos BGP process has address families only in its redistribution, and a port without settings has no entry. A CLI community has no name. */
+/** A BGP process of Junos or FRR has address families only in its redistribution, and a port without settings has no entry. A CLI community has no name. */
 export const UNSTORED: Readonly<Record<string, readonly string[]>> = {
   junos: ["BGP.addressFamilies", "Interface.name"],
+  frr: ["BGP.addressFamilies"],
   "ios-cli": ["SNMP.communities.name"],
   "eos-cli": ["SNMP.communities.name"],
 };
@@ -51,8 +52,9 @@ export class SampleEdits {
   readonly #full: ResourceLab;
   readonly #surroundings = new Map<string, ResourceLab>();
 
-  static async of(set: FamilyCase): Promise<SampleEdits> {
+  static async of(set: FamilyCase & Limits): Promise<SampleEdits> {
     const empty = new ResourceLab(await compileSet(set));
+    if (set.judge !== undefined) empty.load(await set.judge.factory());
     if (set.family !== "ietf") await empty.put(policyService(set.family));
     const samples = samplesOf(set);
     return new SampleEdits(set, samples, empty, await labWith(empty, samples));
@@ -149,7 +151,7 @@ export class SampleEdits {
     const overwritten = changesOf(start, edited.lab).flatMap(({ path, before, after }) =>
       before?.kind === "leaf" && after ? path : [],
     );
-    edited.remove();
+    await edited.remove();
     const left = changesOf(start, edited.lab).filter(({ path }) => !overwritten.includes(path));
     edited.require(left.length === 0, "a removal leaves nothing of a created object", start);
   }
@@ -216,7 +218,9 @@ export class SampleEdits {
     let tree = start.tree();
     const { schema } = tree;
     const findings = validateTree(tree).length;
-    for (let draw = 0; draw < DRAWS && settings.length < SETTINGS; draw += 1) {
+    // A real device refuses or misreads many drawn values.
+    const draws = this.#set.judge === undefined ? DRAWS : 0;
+    for (let draw = 0; draw < draws && settings.length < SETTINGS; draw += 1) {
       const drawn = drawSetting(
         tree,
         nodes.map(({ path }) => path),

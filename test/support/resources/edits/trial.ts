@@ -5,7 +5,7 @@ import { formatDiagnostic } from "../../../../model/diagnostic.ts";
 import { grouped } from "../../../../model/grouped.ts";
 import { type Item, isConfigured } from "../../../../model/item.ts";
 import { isAtOrBelow, listPathText, localName, parentPathText, schemaPathOf } from "../../../../model/path.ts";
-import { pathText } from "../../../../model/tree.ts";
+import { type DataTree, pathText } from "../../../../model/tree.ts";
 import { judgeChange } from "../../../../plan/validation-findings.ts";
 import { KINDS } from "../../../../resources/families.ts";
 import { parseVlans } from "../../../../resources/kinds/notation.ts";
@@ -31,6 +31,15 @@ export interface Limits {
   readonly ignoresOrder?: boolean;
   /** Match the `must` and `when` expressions that valid configuration fails. */
   readonly moduleFaults?: readonly (RegExp | undefined)[] | undefined;
+  readonly judge?: Judge | undefined;
+}
+
+/** A real device that takes every change. */
+export interface Judge {
+  /** Its configuration before any change. */
+  factory(): Promise<DataTree>;
+  /** What went wrong when it got the commands for `before`, and then those for `after`. */
+  problems(before: DataTree, after: DataTree): Promise<string[]>;
 }
 
 /** A broken law. Its message has the steps that led to it. */
@@ -144,6 +153,7 @@ export class Trial {
     const previous = this.#spec;
     this.#spec = spec;
     this.#checkReading(reads, previous, before, exclusive);
+    await this.#checkDevice(before);
     const changes = changesOf(before, this.lab);
     // The plan explains these: the other case of a choice.
     const ended = after.explanations.flatMap((each) => (each.kind === "case-ended" ? each.path : []));
@@ -163,7 +173,7 @@ export class Trial {
   }
 
   /** `warned` if settings without a field go with the object, or something stays for other configuration. */
-  remove(): Outcome {
+  async remove(): Promise<Outcome> {
     const before = this.lab.fork();
     this.#steps.push("remove the service");
     try {
@@ -172,6 +182,7 @@ export class Trial {
       if (/inherits its settings|is in its MAC-VRF/u.test(String(error))) return "refused";
       throw error;
     }
+    await this.#checkDevice(before);
     if (this.lab.warnings.some((each) => each.includes("stays with its settings"))) {
       this.require(changesOf(before, this.lab).length === 0, "an object that stays is whole", before);
       return "warned";
@@ -209,6 +220,11 @@ export class Trial {
     const lines = changesOf(before, this.lab).flatMap(changeLines);
     const shown = [...lines.slice(0, SHOWN_NODES), ...(lines.length > SHOWN_NODES ? ["..."] : [])];
     throw new Violation(law, [...this.#steps, ...shown, ...details.map((each) => `! ${each}`)]);
+  }
+
+  async #checkDevice(before: ResourceLab): Promise<void> {
+    const problems = (await this.#limits.judge?.problems(before.tree(), this.lab.tree())) ?? [];
+    this.require(problems.length === 0, "the device takes the change as planned", before, problems);
   }
 
   #checkReading(spec: Spec, previous: Spec | undefined, before: ResourceLab, exclusive?: boolean): void {

@@ -17,7 +17,7 @@ import { changesOf } from "../edits/trial.ts";
 import { junosRewrites, rewrite } from "../foreign-notation.ts";
 import type { ResourceLab } from "../lab.ts";
 import type { FamilyName } from "../samples.ts";
-import { add, labWithTenants, tenantSpecs, writtenDocuments } from "../tenants.ts";
+import { EMPTY_BLOCK, add, labWithTenants, tenantSpecs, writtenDocuments } from "../tenants.ts";
 
 const ORIGINAL = 11;
 const SIBLING = 12;
@@ -116,7 +116,7 @@ export function copyLaw(family: FamilyName): void {
     expect(changesOf(start, retired)).toEqual([]);
     retired.remove(...documents.map(({ name }) => name));
     const port = /(?:thernet(?:-1\/|\[name=')?|et-0\/0\/)N'\](?:\/config\/(?:name|type))? \S*$/u;
-    expect(addedNodes(without, retired, unstated).filter((node) => !port.test(node))).toEqual([]);
+    expect(addedNodes(without, retired, unstated).filter((node) => !port.test(node) && !EMPTY_BLOCK.test(node))).toEqual([]);
     expect(addedNodes(retired, without)).toEqual([]);
   });
 }

@@ -6,7 +6,7 @@ import { runCount } from "../../seed.ts";
 import { changesOf } from "../edits/trial.ts";
 import type { ResourceLab } from "../lab.ts";
 import type { FamilyName } from "../samples.ts";
-import { type Document, add, allDocuments, labWithTenants, tenantSpecs } from "../tenants.ts";
+import { type Document, EMPTY_BLOCK, add, allDocuments, labWithTenants, tenantSpecs } from "../tenants.ts";
 
 const TENANT = 11;
 const SIBLING = 12;
@@ -34,7 +34,7 @@ function leftOf({ without }: Start, lab: ResourceLab): string[] {
   const changes = changesOf(without, lab).filter(({ before }) => before?.kind !== "order");
   expect(changes.filter(({ before }) => before !== undefined)).toEqual([]);
   const port = /(?:thernet(?:-1\/|\[name=')?|et-0\/0\/)11'\](?:\/config\/(?:name|type))?$/u;
-  return changes.map(({ path }) => path).filter((path) => !port.test(path));
+  return changes.map(({ path }) => path).filter((path) => !port.test(path) && !EMPTY_BLOCK.test(path));
 }
 
 async function prune(lab: ResourceLab, remaining: readonly Document[]): Promise<void> {
