@@ -18,7 +18,7 @@ export const QUICK_TESTS = ["test/{unit,golden}/**"];
 /** These take over two seconds of CPU time each. They run in the second tier, so that `npm test` stays short. */
 export const LARGE_UNIT_TESTS = [
   ...tests("golden", "whole-plan"),
-  ...tests("unit/resources", "stated-names document-notation srlinux-layout cli/reading cli/ports"),
+  ...tests("unit/resources", "stated-names document-notation srlinux-layout cli/reading cli/ports frr/*"),
   ...tests("unit/analysis", "search-like-grep"),
   ...tests("unit/client", "input-limits cli-offline-service"),
   ...tests("unit/plan", "whole-requests state-entries"),
@@ -149,7 +149,7 @@ export const AREAS: readonly Area[] = [
     ],
     tests: [
       ...tests("peers", "adopted-mtu iosxe-resources needed-objects object-* plan-effects port-modes resource*"),
-      ...tests("peers", "restored-entries trusted-warnings"),
+      ...tests("peers", "frr-resource* restored-entries trusted-warnings"),
       ...tests("pipeline", "adoption bridges cli-resources customers delete-object later-discovery native-* resource*"),
       ...tests("pipeline", "discovery-runs"),
       ...tests("model", "evpn-tenants resource-list"),
@@ -175,7 +175,10 @@ export const AREAS: readonly Area[] = [
   {
     name: "frr",
     sources: [...CLI_ENGINE, "profiles/frr/**", "client/demo/frr-router.ts"],
-    tests: [...tests("peers", "frr-!(maintenance|checked-changes)"), ...tests("property/cli", "!(short-negations)")],
+    tests: [
+      ...tests("peers", "frr-!(maintenance|checked-changes|resource*)"),
+      ...tests("property/cli", "!(short-negations)"),
+    ],
     story: tests("unit/cli", "*"),
   },
   {

@@ -370,7 +370,7 @@ async function commandsOf(request: SectionRequest, plan: GuardedPlan): Promise<P
   const effects = [
     ...gaps,
     ...affected.map((message) => ({ kind: "policy", message, operations: [] })),
-    ...uncomputedEffects(profile, observed.tree, plan.expected),
+    ...uncomputedEffects(profile, observed.tree, plan.expected, plan.effects),
   ];
   const absent = shell?.fillsBlocks === false ? [] : statedAbsences(wish?.clear ?? [], plan.operations);
   const warnings = [

@@ -51,7 +51,11 @@ export function peerDocuments(model: PeerModel): Capability<PeerDocument> {
   };
 }
 
-function foundGroup({ group, vrf }: PeerDocument, { groups }: PeerModel, request: ReadRequest): Found<GroupSpec> | undefined {
+function foundGroup(
+  { group, vrf }: PeerDocument,
+  { groups }: PeerModel,
+  request: ReadRequest,
+): Found<GroupSpec> | undefined {
   if (group === undefined) return undefined;
   const all = groups.read({ ...request, names: new Set([group]) }).filter((each) => "spec" in each);
   return all.find(({ spec }) => spec.name === group && spec.vrf === vrf);

@@ -1,7 +1,7 @@
 /** Names the settings that a resource deletes although no document stated them. */
 import { grouped } from "../../model/grouped.ts";
 import { type Item, isConfigured } from "../../model/item.ts";
-import { formatInstancePath, isWithin, parentPathText, schemaPathOf } from "../../model/path.ts";
+import { formatInstancePath, isWithin, localName, parentPathText, schemaPathOf } from "../../model/path.ts";
 import { pathSegments } from "../../model/paths/path-text.ts";
 import type { Schema } from "../../model/schema.ts";
 import { pathText } from "../../model/tree.ts";
@@ -53,6 +53,7 @@ export function lossWarnings(
     };
     const own = lost.filter((item) => isWithin(holderOf(item), roots) && !isMoved(item) && !isIdentity(item));
     const settings = [...grouped(own, ({ path }) => rootOf(parentPathText(path), roots))].map(([root, items]) => {
+      if (root === "/") return listed(items.map(({ path }) => localName(path.slice(1))));
       const names = items.map((item) => `${item.path.slice(root.length + 1)} ${valueText(item)}`.trimEnd());
       return `${pathSegments(root).at(-1) ?? ""} (${listed(names)})`;
     });

@@ -148,13 +148,16 @@ describe.skipIf(lacksRouters).each(FRR_RELEASES)("FRR %s", { timeout: 180_000 },
     const added = await put();
     expect(summary(await site.apply(added))).toMatch(/^applied/u);
     await comesUp(COPY);
+    expect(await cli.ok("resource status --service second-upstream")).toMatch(/192\.0\.2\.3 .*established/u);
     const linesOf = (config: string, peer: string): string[] =>
       config.split("\n").flatMap((line) => (line.includes(`neighbor ${peer} `) ? line.replace(peer, "PEER") : []));
     expect(linesOf(await running(), COPY)).toEqual(linesOf(before, SIBLING));
 
     rmSync(file);
     const removal = await put(" --prune");
-    expect(await cli.ok(`plan show ${removal.plan}`)).toContain(`peer ${COPY} is removed`);
+    const review = await cli.ok(`plan show ${removal.plan}`);
+    expect(review).toContain(`peer ${COPY} is removed`);
+    expect(review).not.toContain("not computed");
     expect(summary(await site.apply(removal))).toMatch(/^applied/u);
     expect(await running()).toBe(before);
     const session = JSON.parse(await edge.vtysh(`show bgp neighbors ${SIBLING} json`))[SIBLING];

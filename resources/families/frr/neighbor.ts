@@ -1,11 +1,5 @@
 /** Reads the `neighbor` lines of a peer, a peer group or an unnumbered peer, with the settings that a member inherits. */
-import {
-  ADDRESS_FAMILIES,
-  type AddressFamily,
-  DIRECTIONS,
-  type Direction,
-  type RouteFilter,
-} from "../../kinds/bgp.ts";
+import { ADDRESS_FAMILIES, type AddressFamily, DIRECTIONS, type Direction, type RouteFilter } from "../../kinds/bgp.ts";
 import type { GroupSpec } from "../../kinds/bgp-group.ts";
 import { ipAddress } from "../../kinds/fields.ts";
 import { asPlain } from "../../kinds/notation.ts";

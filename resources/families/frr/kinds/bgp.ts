@@ -91,7 +91,9 @@ function relaxMultipath({ node }: Instance, request: Request): void {
 function readInstance(instance: Instance): Found<BgpSpec> {
   const { node, asn, vrf } = instance;
   const blockOf = (version: IpVersion): ConfigNode => familyBlock(instance, BLOCKS[version]);
-  const used = IP_VERSIONS.filter((version) => isActiveByDefault(instance, BLOCKS[version]) || shownLines(blockOf(version)).length > 0);
+  const used = IP_VERSIONS.filter(
+    (version) => isActiveByDefault(instance, BLOCKS[version]) || shownLines(blockOf(version)).length > 0,
+  );
   const configured = used.filter((version) => blockOf(version).exists(PATHS) || sourcesIn(blockOf(version)).length > 0);
   const versions = configured.length > 0 ? configured : used.slice(0, 1);
   const blocks = versions.map(blockOf);
@@ -106,7 +108,9 @@ function readInstance(instance: Instance): Found<BgpSpec> {
     redistribute,
   };
   const other = used.find((version) => !versions.includes(version));
-  const understated = other && { addressFamilies: `the instance also has ${other}, without redistribute or maximumPaths` };
+  const understated = other && {
+    addressFamilies: `the instance also has ${other}, without redistribute or maximumPaths`,
+  };
   return { spec, nodes: [node], unreadFields: { ...unreadFields, ...unreadLimit(limits), ...understated } };
 }
 

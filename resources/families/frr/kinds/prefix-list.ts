@@ -1,4 +1,4 @@
-import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
+import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { plainPrefix } from "../../../kinds/notation.ts";
 import {
@@ -35,8 +35,10 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
         .filter(({ key }) => names?.has(key) !== false)
         .map((list) => readList(list, version)),
     ),
-  ensure({ root, spec, present }) {
+  ensure(request) {
+    const { root, spec, present } = request;
     const version = listVersion(spec);
+    refuseNamesake(request);
     const list = prefixListNamed(root.for("name"), version, spec.name).create().for("entries");
     const earlier = present?.nodes?.find(({ text }) => text === list.text) ?? list;
     const { places, refusal } = numberEntries<PrefixEntry>(entriesIn(earlier, version), spec.entries);
@@ -55,6 +57,17 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
   delete: ownedNodesOnly,
   lacks: { forPackets: "FRR filters no packets" },
 };
+
+/** The kind knows a list by its name alone, so the document would replace the list of the other IP version. */
+function refuseNamesake({ root, spec, previous, present }: ResourceRequest<PrefixListSpec>): void {
+  const other = present?.spec && listVersion(present.spec);
+  if (other === undefined || other === listVersion(spec) || previous !== undefined) return;
+  root.refuse(
+    "InvalidArgument",
+    "name",
+    `the router has an ${other} prefix list named ${spec.name}; choose another name`,
+  );
+}
 
 function ruleText({ action, prefix, ge, le }: PrefixEntry): string {
   return words(action, prefix, clause("ge", ge), clause("le", le));

@@ -66,7 +66,8 @@ function wantedClauses(request: Request): Clause[] | undefined {
     root.refuse("UnsupportedField", "statements", message);
     return undefined;
   }
-  if (spec.otherwise === "accept") return means(clauses.at(-1), ACCEPT_ALL) ? clauses : [...clauses, openEnd(request, clauses)];
+  if (spec.otherwise === "accept")
+    return means(clauses.at(-1), ACCEPT_ALL) ? clauses : [...clauses, openEnd(request, clauses)];
   if (clauses.at(-1)?.action === "continue")
     root.refuse("UnsupportedField", "statements", `${OPEN_END}; add a last statement that rejects`);
   // A route map without entries does not exist.

@@ -30,6 +30,7 @@ interface HopLine extends NextHop {
 const LISTS = { ipv4: "ip-route", ipv6: "ipv6-route" } as const;
 const VIA =
   /^(?:([\d.]+|[\da-f]*:[\da-f:.]*)(?: |$))?(?:(?!(?:from|tag|label|segments|nexthop-vrf|table|onlink|color|bfd)(?: |$))([A-Za-z_]\S*)(?: |$))?(?:tag (\d+)(?: |$))?(?:(\d+)(?: |$))?(.*)$/u;
+const OTHER_ROUTE = /^from |\btable /u;
 const DISCARD = "blackhole";
 /** The other word for it. */
 const NULL0 = "Null0";
@@ -53,7 +54,7 @@ export const routeCapability: Capability<RouteSpec> = {
     refuseMixedTags(root, lines);
     for (const [index, wanted] of edit.wanted.entries()) setLine(table, spec, wanted, lines[index]);
     for (const { node } of edit.unwanted) node.for(table.field).remove();
-    warnOfLostOptions(request, lines);
+    refuseOtherRoutes(request);
     stateRank(request, "FRR");
   },
   exclusive({ root, spec }) {
@@ -125,14 +126,12 @@ function refuseMixedTags(root: ConfigNode, lines: readonly HopLine[]): void {
       root.refuse("UnsupportedField", "nextHops", `FRR has one tag for all next hops with preference ${distance}`);
 }
 
-/** The options are part of a key, so no other warning names them. */
-function warnOfLostOptions({ root, spec, present }: Request, lines: readonly HopLine[]): void {
-  const kept = new Set(lines.map(({ options }) => options));
-  for (const node of present?.nodes ?? []) {
-    const { options, tag } = lineOf(node);
-    const lost = words(spec.nextHops === undefined && clause("tag", tag), !kept.has(options) && options);
-    if (lost !== "") root.warn("", `deletes "${lost}" from the route`);
-  }
+/** These lines have the same prefix but are other routes, so the document must not replace them. */
+function refuseOtherRoutes({ root, present }: Request): void {
+  const other = present?.nodes?.find((node) => OTHER_ROUTE.test(lineOf(node).options));
+  if (other === undefined) return;
+  const message = `the router also has "${other.keys.join(" ")}", which no field can express; use a Native resource`;
+  root.refuse("UnsupportedField", "prefix", message);
 }
 
 function readTable(table: ConfigNode, vrf: string | undefined): (Found<RouteSpec> | Unread)[] {

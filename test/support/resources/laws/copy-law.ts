@@ -116,7 +116,9 @@ export function copyLaw(family: FamilyName): void {
     expect(changesOf(start, retired)).toEqual([]);
     retired.remove(...documents.map(({ name }) => name));
     const port = /(?:thernet(?:-1\/|\[name=')?|et-0\/0\/)N'\](?:\/config\/(?:name|type))? \S*$/u;
-    expect(addedNodes(without, retired, unstated).filter((node) => !port.test(node) && !EMPTY_BLOCK.test(node))).toEqual([]);
+    expect(
+      addedNodes(without, retired, unstated).filter((node) => !port.test(node) && !EMPTY_BLOCK.test(node)),
+    ).toEqual([]);
     expect(addedNodes(retired, without)).toEqual([]);
   });
 }

@@ -11,7 +11,7 @@ import { ruleResult } from "../../../support/resources/rule-result.ts";
 
 const TWO_SERVERS = "size(value.servers) >= 2";
 
-test.for(["cisco-nxos-cli", "cisco-iosxr-cli", "cli-generic", "frr"])("%s has no family", async (name) => {
+test.for(["cisco-nxos-cli", "cisco-iosxr-cli", "cli-generic"])("%s has no family", async (name) => {
   const { schema, profile } = await cliModel(name);
   expect(familyFor(schema, profile)).toBeUndefined();
 });

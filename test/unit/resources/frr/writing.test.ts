@@ -20,7 +20,10 @@ async function edited(kind: string, name: string, change: (spec) => void, config
   await commandsOf(() => lab.put([document]));
   const after = text().split("\n");
   const only = (own: string[], other: string[]): string[] => own.filter((line) => !other.includes(line));
-  const lines = [...only(before, after).map((line) => `- ${line.trim()}`), ...only(after, before).map((line) => `+ ${line.trim()}`)];
+  const lines = [
+    ...only(before, after).map((line) => `- ${line.trim()}`),
+    ...only(after, before).map((line) => `+ ${line.trim()}`),
+  ];
   return { lines, warnings: lab.warnings };
 }
 
@@ -29,6 +32,7 @@ describe("a field that FRR cannot express is refused", () => {
     ["StaticRoute", { ...hops({ address: "10.0.0.9" }), description: "x" }, "no description for a route"],
     ["StaticRoute", hops({ address: "10.0.0.8", tag: 1 }, { address: "10.0.0.9" }), "one tag for all next hops"],
     ["PrefixList", { name: "P", entries: [{ prefix: "10.0.0.0/8" }], forPackets: true }, "filters no packets"],
+    ["PrefixList", { name: "CUST", entries: [{ prefix: "::/0" }] }, "has an ipv4 prefix list named CUST"],
     ["CommunityList", { name: "C", members: ["large:1:2:3"] }, "not a standard community"],
     ["CommunityList", { name: 100, members: ["1:2"] }, "names a list of regular expressions"],
     ["RoutingPolicy", policy({ match: { protocol: "static" } }), "FRR 8 ignores match source-protocol"],
@@ -67,6 +71,11 @@ describe("a field that FRR cannot express is refused", () => {
     expect(await put("RoutingPolicy", policy({ match: { protocol: "static" } }))).toContain(
       "match source-protocol static",
     );
+  });
+
+  test("a route would replace one of another table", async () => {
+    const { refusal } = await frrLab("ip route 10.77.0.0/16 10.0.0.8 table 7");
+    expect(await refusal("StaticRoute", hops({ address: "10.0.0.9" }))).toContain('"10.77.0.0/16 10.0.0.8 table 7"');
   });
 
   test("a group's AS number would replace that of a member", async () => {
@@ -121,12 +130,7 @@ describe("an edit changes only its line, and keeps the rest of it", () => {
       (spec) => (spec.group = "CORE"),
       ["- neighbor 192.0.2.9 peer-group FABRIC", "+ neighbor 192.0.2.9 peer-group CORE"],
     ],
-    [
-      "BGPPeer",
-      "10.0.0.2",
-      (spec) => (spec.addressFamilies = ["evpn"]),
-      ["+ no neighbor 10.0.0.2 activate"],
-    ],
+    ["BGPPeer", "10.0.0.2", (spec) => (spec.addressFamilies = ["evpn"]), ["+ no neighbor 10.0.0.2 activate"]],
     [
       "BGPGroup",
       "FABRIC",
@@ -173,7 +177,7 @@ test.for([
 test("a route that replaces one with an option says that the option is lost", async () => {
   const { lab, put } = await frrLab();
   await put("StaticRoute", { prefix: "10.11.0.0/16", nextHops: [{ address: "192.0.2.2", interface: "eth0" }] });
-  expect(lab.warnings).toEqual([expect.stringContaining('deletes "onlink" from the route')]);
+  expect(lab.warnings).toEqual([expect.stringMatching(/no document states: ip-route.*eth0 onlink'\]$/u)]);
 });
 
 test("a route that is not exclusive adds its next hop, and leaves the other one when it is removed", async () => {
