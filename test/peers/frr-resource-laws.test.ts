@@ -189,7 +189,7 @@ router bgp ${LOCAL_AS}
         resource("ASPathList", "feeder", { name: "feeder", patterns: [`.* ${FEEDER_AS} .*`] }),
         resource("RoutingPolicy", "tag", { name: "tag", statements: tagging }),
         resource("RoutingPolicy", "mark", { name: "mark", statements: marking }),
-        resource("BGPPeer", "feeder", { address: FEEDS.ipv4, peerAs: FEEDER_AS, importPolicy: "tag" }),
+        resource("BGPPeer", "from-feeder", { address: FEEDS.ipv4, peerAs: FEEDER_AS, importPolicy: "tag" }),
         resource("BGPPeer", "watcher", { address: WATCHES.ipv4, peerAs: WATCHER_AS, exportPolicy: "mark" }),
       ]);
       expect(await judge.converge(lab.tree())).toEqual([]);

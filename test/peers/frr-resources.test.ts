@@ -10,11 +10,13 @@ import { eventually } from "../support/eventually.ts";
 import { startSite } from "../support/pipeline-site.ts";
 
 const SIBLING = "192.0.2.2";
-const COPY = "192.0.2.3";
+const COPY = "192.0.2.6";
 
 const EDGE = `configure
-interface to-isp
-ip address 192.0.2.1/28
+interface to-isp1
+ip address 192.0.2.1/30
+interface to-isp2
+ip address 192.0.2.5/30
 exit
 ip prefix-list OWN seq 5 permit 203.0.113.0/24
 ip prefix-list TRANSIT seq 5 permit 198.51.100.0/24 le 25
@@ -58,27 +60,27 @@ no neighbor 2001:db8::2 activate
 address-family ipv6 unicast
 neighbor 2001:db8::2 activate`;
 
-/** Each view is one neighbor. Of its three routes, the edge's policy accepts two. */
-const upstream = (address: string): string => `router bgp 64501 view ${address}
+/** Of its three routes, the edge's policy accepts two. */
+const upstream = (address: string, edge: string): string => `configure
+interface to-edge
+ip address ${address}/30
+router bgp 64501
 bgp router-id ${address}
 no bgp ebgp-requires-policy
 no bgp network import-check
 coalesce-time 0
-neighbor 192.0.2.1 remote-as 64500
-neighbor 192.0.2.1 update-source ${address}
-neighbor 192.0.2.1 timers connect 1
+neighbor ${edge} remote-as 64500
+neighbor ${edge} timers connect 1
 address-family ipv4 unicast
 network 198.51.100.0/24
 network 198.51.100.128/25
-network 198.51.100.64/26
-exit-address-family
-exit`;
+network 198.51.100.64/26`;
 
 describe.skipIf(lacksRouters).each(FRR_RELEASES)("FRR %s", { timeout: 180_000 }, (release) => {
   let site;
   let cli;
   let edge: FrrRouter;
-  let isp: FrrRouter;
+  let isps: FrrRouter[] = [];
   let folder: string;
   const running = (): Promise<string> => edge.vtysh("show running-config");
   const put = (options = "") => cli.plan(`service put ${folder}/ --origin net/network${options}`);
@@ -112,19 +114,20 @@ describe.skipIf(lacksRouters).each(FRR_RELEASES)("FRR %s", { timeout: 180_000 },
     cli = commandLine(site);
     folder = join(site.folder, "network");
     edge = await startFrr(release, "edge", ["zebra", "staticd", "bgpd"]);
-    isp = await FrrRouter.start("isp", ["zebra", "bgpd --no_kernel"]);
-    await edge.connect(isp);
-    for (const address of [SIBLING, COPY]) await isp.run("ip", "address", "add", `${address}/28`, "dev", "to-edge");
-    await isp.vtysh(`configure\n${upstream(SIBLING)}\n${upstream(COPY)}`);
+    isps = await Promise.all(["isp1", "isp2"].map((name) => FrrRouter.start(name, ["zebra", "bgpd --no_kernel"])));
+    for (const isp of isps) await edge.connect(isp);
+    await isps[0].vtysh(upstream(SIBLING, "192.0.2.1"));
+    await isps[1].vtysh(upstream(COPY, "192.0.2.5"));
     await edge.vtysh(EDGE);
     await comesUp(SIBLING);
     await cli.add("edge", edge.port, edge.login);
-  });
-  afterAll(() => Promise.all([site, edge, isp].map((each) => each?.stop())));
+  }, 180_000);
+  afterAll(() => Promise.all([site, edge, ...isps].map((each) => each?.stop())));
 
   test("its peers, groups, policies and routes are discovered as resources, and adopted without an operation", async () => {
     const before = await running();
     await cli.ok(`discover edge --out ${folder}`);
+    console.log(String(discovered().find((each) => each.getIn(["spec", "address"]) === SIBLING)));
     const documents = discovered().map((each) => each.toJS());
     const kinds = documents.map(({ kind }) => kind).filter((kind) => kind !== "Native");
     expect(kinds.sort().join(" ")).toBe(
@@ -148,7 +151,7 @@ describe.skipIf(lacksRouters).each(FRR_RELEASES)("FRR %s", { timeout: 180_000 },
     const added = await put();
     expect(summary(await site.apply(added))).toMatch(/^applied/u);
     await comesUp(COPY);
-    expect(await cli.ok("resource status --service second-upstream")).toMatch(/192\.0\.2\.3 .*established/u);
+    expect(await cli.ok("resource status --service second-upstream")).toMatch(/192\.0\.2\.6 .*established/u);
     const linesOf = (config: string, peer: string): string[] =>
       config.split("\n").flatMap((line) => (line.includes(`neighbor ${peer} `) ? line.replace(peer, "PEER") : []));
     expect(linesOf(await running(), COPY)).toEqual(linesOf(before, SIBLING));
