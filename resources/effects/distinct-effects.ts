@@ -1,7 +1,11 @@
 /** Kinds and references find effects independently, so two of them may state one fact. */
 import { grouped } from "../../model/grouped.ts";
+import { formatInstancePath } from "../../model/path.ts";
 import type { Effect } from "./find-effects.ts";
 import { factKey } from "./statements.ts";
+
+/** A CLI reference names these by their line, as in `route-map OUT`, so only the path shows that the fact is the same. */
+const NAMED_BY_LINE: ReadonlySet<string> = new Set(["PrefixList", "CommunityList", "ASPathList", "RoutingPolicy"]);
 
 /**
  * One effect for each message, with the paths of all. An effect also gives way to a fuller one with the same fact: the
@@ -11,9 +15,15 @@ export function distinctEffects(effects: readonly Effect[]): readonly Effect[] {
   const ofLags = effects.filter(({ kind }) => kind === "LAG");
   const broken = effects.filter(({ isBrokenReference }) => isBrokenReference);
   const fullest = new Map([...ofLags, ...broken].flatMap((each) => (each.fact ? [[factKey(each.fact), each]] : [])));
+  const byPath = new Map(broken.flatMap((each) => each.paths.map((path) => [formatInstancePath(path), each])));
+  const fullerThan = ({ kind, fact, paths }: Effect): Effect | undefined => {
+    const isFilter = fact?.code === "removed" && NAMED_BY_LINE.has(kind);
+    const [same] = isFilter ? paths.flatMap((path) => byPath.get(formatInstancePath(path)) ?? []) : [];
+    return (fact && fullest.get(factKey(fact))) ?? same;
+  };
   const merged = effects.map((effect) => {
     // Each broken reference names its own users.
-    const fuller = effect.fact && !effect.isBrokenReference ? fullest.get(factKey(effect.fact)) : undefined;
+    const fuller = effect.isBrokenReference ? undefined : fullerThan(effect);
     const { kind, message, isBrokenReference } = fuller ?? effect;
     return { kind, message, paths: effect.paths, ...(isBrokenReference && { isBrokenReference }) };
   });

@@ -65,6 +65,8 @@ test.for([
   ["  neighbor 192.0.2.2 route-map OUT out\n", "", ["peer 192.0.2.2 no longer advertises any routes"]],
   ["ip route 10.9.0.0/16 Null0\n", "", ["static route 10.9.0.0/16 is removed"]],
   [" neighbor swp1 description spine", " neighbor swp1 shutdown", ["dynamic peer swp1 changes"]],
+  [/^ip prefix-list CUST .*\n/gmu, "", [expect.stringMatching(/^ip prefix-list CUST is removed, but is still used/u)]],
+  [/^route-map OUT [^]*?100\n/mu, "", [expect.stringMatching(/^route-map OUT is removed, but is still used/u)]],
   ["description spine", "description other", []],
 ])("the effects of replacing %s", async ([from, to, effects]) => {
   const { model } = await frrLab();
