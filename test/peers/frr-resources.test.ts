@@ -127,7 +127,6 @@ describe.skipIf(lacksRouters).each(FRR_RELEASES)("FRR %s", { timeout: 180_000 },
   test("its peers, groups, policies and routes are discovered as resources, and adopted without an operation", async () => {
     const before = await running();
     await cli.ok(`discover edge --out ${folder}`);
-    console.log(String(discovered().find((each) => each.getIn(["spec", "address"]) === SIBLING)));
     const documents = discovered().map((each) => each.toJS());
     const kinds = documents.map(({ kind }) => kind).filter((kind) => kind !== "Native");
     expect(kinds.sort().join(" ")).toBe(
