@@ -62,7 +62,7 @@ export function addSystemRoutes(
   route(app, "GET /v1/health", () => serverHealth(context));
   route(app, "GET /v1/status", async ({ query }) => ({
     alerts: await currentAlerts(monitor),
-    ...(await serverStatus(context, query.selector, await origins.statuses())),
+    ...(await serverStatus(context, query.selector, await origins.statusesWithShares())),
     upkeep: upkeep(),
   }));
   route(app, "POST /v1/store/accept-loss", ({ actor, body }) => losses.accept(actor, body.comment));

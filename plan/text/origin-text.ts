@@ -1,6 +1,6 @@
 /** The words for an origin in the CLI, the console and webhooks. */
 import { revisionText } from "./revision-text.ts";
-import { counted } from "./value-text.ts";
+import { counted, namesText } from "./value-text.ts";
 import type { RevisionFacts } from "../documents/revision-facts.ts";
 
 interface OriginStatus
@@ -41,6 +41,12 @@ const DIFFERENCES = {
 
 export function changedServiceText({ difference, cause }: ChangedService): string {
   return DIFFERENCES[difference] + (cause === undefined ? "" : `; ${revisionText(cause)}`);
+}
+
+/** For a plan that changes desired state without the files of these origins. */
+export function behindLines(origins: readonly string[] = []): readonly string[] {
+  if (origins.length === 0) return [];
+  return [`This change is not in the files of ${namesText(origins)}. After it is applied, run: tenure pull DIR`];
 }
 
 export const NO_FORGE = "It belongs to no configured repository, so only commits that were put are known.";

@@ -1,4 +1,5 @@
 /** Answers "is this device completely in Git?" with the figure of `tenure discover`, and without a search for documents. */
+import { isSubmitted } from "../documents/origins.ts";
 import type { Share } from "./findings.ts";
 import { redacted, redactorOf } from "./fingerprints.ts";
 import { rebuild } from "./rebuild.ts";
@@ -18,7 +19,7 @@ export async function statedShare(target: DiscoveryTarget, options: StatedShareO
   const survey = surveyValues(target);
   const start = await startOf(survey, options);
   const rebuilt = await rebuild([], start, target, options);
-  const isInFiles = (service: string): boolean => stored.originOf(service) === origin;
+  const isInFiles = (service: string): boolean => isSubmitted({ directories: [origin] }, stored.originOf(service));
   const share = shareOf({ proved: [], skipped: [], objects: [], displaced: [], isInFiles }, rebuilt, survey);
   return redacted(share, redactorOf(target.desired));
 }

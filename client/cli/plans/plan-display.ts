@@ -9,6 +9,7 @@ import { reviewProcedure } from "../../../plan/review/review-procedure.ts";
 import { type TextLine, paragraphs, reviewText } from "../../../plan/review/review-text.ts";
 import type { Abridged } from "../../../plan/review/services/definition-lines.ts";
 import { needsApproval } from "../../../plan/documents/plan-document.ts";
+import { behindLines } from "../../../plan/text/origin-text.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { packageVersion } from "../../../runtime/package-version.ts";
 import type { PlanDocuments, SavedPlan } from "./plan-file.ts";
@@ -72,7 +73,7 @@ export function planDisplay(plan: PlanDetail, documents: PlanDocuments, extent: 
     return { ...head, review, body: review, state: [], outcomes: [], next: [] };
   }
   const terms = [...extended.terms, ...cautions.terms, `Plan digest: ${plan.digest}`];
-  const state = stateLines(extent.full ? plan : withoutSoleAuthor(plan));
+  const state = [...stateLines(extent.full ? plan : withoutSoleAuthor(plan)), ...behindLines(plan.leavesBehind)];
   return {
     ...head,
     review: { ...extended, terms: [...state, ...terms] },

@@ -55,7 +55,7 @@ function tableLines(shares: readonly DeviceShare[]): TextLine[] {
 }
 
 /** Rounded down, so that 100% means all. */
-function percentage(part: number, whole: number): string {
+export function percentage(part: number, whole: number): string {
   return whole === 0 ? "-" : `${String(Math.floor((1000 * part) / whole) / 10)}%`;
 }
 

@@ -1,7 +1,9 @@
 import { NO_FORGE, changedServiceText, originStateText } from "../../../plan/text/origin-text.ts";
-import type { OriginStatus, UnappliedCommit } from "../../../contract/api/system/origins.ts";
+import type { OriginShare, OriginStatus, UnappliedCommit } from "../../../contract/api/system/origins.ts";
 import { type CommitLink, shortCommit } from "../../../contract/commit.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
+import { counted } from "../../../plan/text/value-text.ts";
+import { percentage } from "../services/share-text.ts";
 import { linesText } from "../output/terminal-text.ts";
 import { timeText } from "../output/value-text.ts";
 
@@ -16,6 +18,7 @@ export function originText(status: OriginStatus): string {
     ...abridged(unapplied.map(unappliedText)),
     ...abridged(changedServices.map((each) => `service ${each.name} ${changedServiceText(each)}`)),
     ...abridged(changedDefinitions.map((each) => `definition ${each.name} ${changedServiceText(each)}`)),
+    ...(status.share === undefined ? [] : [shareText(status.share)]),
     ...unknown.map((reason) => `unknown: ${reason}`),
     ...(branch === undefined ? [NO_FORGE] : []),
     ...(branch?.read === undefined
@@ -23,6 +26,14 @@ export function originText(status: OriginStatus): string {
       : [`branch ${branch.name} was at ${shortCommit(branch.head ?? "")} on ${timeText(branch.read)}`]),
   ];
   return linesText([`origin ${origin}: ${originStateText(status)}`, ...details.map((line) => `  ${line}`)]);
+}
+
+function shareText({ devices, uncounted, values, inFiles, lacking, incomplete }: OriginShare): string {
+  if (uncounted > 0) return `share: not counted yet for ${uncounted} of ${counted(devices, "device")}`;
+  const share = `its services state ${percentage(inFiles, values)} of ${counted(devices, "device")}`;
+  if (lacking > 0)
+    return `${share}; ${deviceRanges(incomplete)}: ${counted(lacking, "value")} in no file (tenure pull DIR)`;
+  return inFiles === values ? share : `${share}; the rest is secret, default, unmanaged or in other services`;
 }
 
 function abridged(lines: readonly string[]): readonly string[] {

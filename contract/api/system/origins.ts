@@ -31,6 +31,20 @@ const changedService = z
   .meta({ id: "ChangedService" });
 export type ChangedService = Output<typeof changedService>;
 
+const originShare = z
+  .object({
+    devices: z.int().describe("Those that its services target."),
+    uncounted: z.int().describe("How many of them are still being counted. The other fields leave them out."),
+    values: z.int(),
+    inFiles: z
+      .int()
+      .describe("The values that its services would give empty devices, as `tenure discover` counts them."),
+    lacking: z.int().describe("The values that no service would, apart from secrets, defaults and unmanaged nodes."),
+    incomplete: strings.describe("The devices that have those."),
+  })
+  .meta({ id: "OriginShare" });
+export type OriginShare = Output<typeof originShare>;
+
 export const originStatus = z
   .object({
     origin: z.string(),
@@ -56,6 +70,7 @@ export const originStatus = z
       })
       .optional()
       .describe("Absent without a forge. Then only commits that were put are known."),
+    share: originShare.optional().describe("How completely it states its devices. Absent without services."),
     unknown: strings.describe("Why the lists may be incomplete."),
   })
   .meta({ id: "OriginStatus" });

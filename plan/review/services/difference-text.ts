@@ -9,6 +9,7 @@ import type { ReviewBlock } from "../review.ts";
 import { fileEditsText } from "../../text/override-text.ts";
 import { documentLabel } from "./document-label.ts";
 
+const KEEP = "To keep the present state, write it into the files: tenure pull DIR";
 const NOT_REPAIRED = "A paused service or device is not repaired, nor is a node that a rule only depends on.";
 
 /** By requirement. Any other is a position. */
@@ -92,7 +93,12 @@ export function notCorrectedBlocks({ notCorrected = [] }: PutNotes): readonly Re
   const repairable = listed.filter((each) => each.reason !== "paused" && remedyOf(each)?.kind !== "definition");
   const names = new Set(repairable.map(({ service }) => service));
   const remedy = `To correct ${namesText([...names])}, add --repair SERVICE.`;
-  const notes = [...listed.flatMap(notCorrectedLines), ...(names.size === 0 ? [] : [remedy, NOT_REPAIRED])];
+  const isDecided = listed.some(({ reason }) => reason === "override" || reason === "revert");
+  const notes = [
+    ...listed.flatMap(notCorrectedLines),
+    ...(isDecided ? [KEEP] : []),
+    ...(names.size === 0 ? [] : [remedy, NOT_REPAIRED]),
+  ];
   return notes.length === 0 ? [] : [{ title: "Not corrected", devices: [], lines: [], notes }];
 }
 

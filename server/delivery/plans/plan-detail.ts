@@ -44,6 +44,7 @@ import { type ChangeReader, changeDetail, changeReader, changeSummary } from "./
 import { isOpen, isUndecided } from "../../../plan/lifecycle/change.ts";
 import { mayLast } from "./decisions/change-approval.ts";
 import { keptWindow } from "./decisions/kept-window.ts";
+import { originsLeftBehind } from "./origins-behind.ts";
 import { possibleApprovers } from "./decisions/possible-approvers.ts";
 
 /** A plan as lists show it. */
@@ -128,6 +129,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     url: context.publicUrl && `${context.publicUrl}/console/plans/${plan}`,
     ...(await unlessPruned(calendarFacts(context, view))),
     procedure: await unlessPruned(procedureStatus(store, view)),
+    leavesBehind: isUndecided(view) ? await unlessPruned(originsLeftBehind(context, view.plan)) : undefined,
     lateDevices: late.length === 0 ? undefined : late,
     next: line.isPlannedAgain ? undefined : await nextCommands(context, view, { ...line, outcomes }),
   };

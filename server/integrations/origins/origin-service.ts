@@ -11,6 +11,7 @@ import type { RequestContext } from "../../inventory/request-context.ts";
 import { Announcer } from "./announcer.ts";
 import { BranchReadings } from "./branch-readings.ts";
 import { knownOrigins } from "./known-origins.ts";
+import { OriginShares } from "./origin-shares.ts";
 import { awaitsFirstReading, originStatus } from "./origin-status.ts";
 import { filesOf, recoverFiles } from "../../delivery/commits/record-files.ts";
 import { triedCommits } from "./unapplied-commits.ts";
@@ -25,11 +26,13 @@ export class OriginService {
   readonly #readings = new BranchReadings();
   readonly #turns = new Map<Repository, Mutex>();
   readonly #announcer: Announcer;
+  readonly #shares: OriginShares;
   #tasks: readonly BackgroundTask[] = [];
 
   constructor(context: RequestContext, jobs: () => Promise<readonly CiJob[]>) {
     this.#context = context;
     this.#jobs = jobs;
+    this.#shares = new OriginShares(context);
     this.#announcer = new Announcer(context.store);
   }
 
@@ -43,12 +46,18 @@ export class OriginService {
 
   async close(): Promise<void> {
     await Promise.all(this.#tasks.map((task) => task.stop()));
+    await this.#shares.close();
     await this.#announcer.close();
   }
 
   async statuses(): Promise<readonly OriginStatus[]> {
     const origins = await knownOrigins(this.#context, await this.#jobs());
     return inGroups(origins, (known) => originStatus(this.#context, known, this.#readings.of(known)));
+  }
+
+  /** For a person. The background tasks and the metrics count no shares. */
+  async statusesWithShares(): Promise<readonly OriginStatus[]> {
+    return this.#shares.addTo(await this.statuses());
   }
 
   /** Reads the branch for a new apply job, so that the status is known when it ends. A failure is part of the status. */
