@@ -62,3 +62,35 @@ tenure-apply:
   interruptible: false
   script:
     - tenure ci apply network
+
+# Writes changes that were made outside Git into the files, and opens a merge request. Add a pipeline schedule, and the
+# masked variable TENURE_GIT_TOKEN: a project access token with the scope write_repository.
+tenure-pull:
+  extends: .tenure
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "schedule" && $CI_COMMIT_BRANCH == "main" && $TENURE_GIT_TOKEN
+  script:
+    - git fetch --prune origin '+refs/heads/*:refs/remotes/origin/*'
+    - |
+      status=0
+      report=$(tenure pull network) || status=$?
+      echo "$report"
+      # With 3, some differences are left for a person. The others still get their pull request.
+      if [ "$status" != 0 ] && [ "$status" != 3 ]; then exit "$status"; fi
+      git add --all network
+      if git diff --cached --quiet; then exit "$status"; fi
+      title="Pull changes that were made outside Git"
+      git -c user.name=Tenure -c user.email=tenure@example.invalid commit --quiet -m "$title" -m "$report"
+      earlier=$(git rev-parse --quiet --verify origin/tenure/pull || true)
+      if [ -n "$earlier" ] && git log --format=%ce "HEAD..$earlier" | grep -qvx tenure@example.invalid; then
+        echo "Somebody has added commits to the branch tenure/pull. Merge or delete it first." >&2
+        exit 1
+      fi
+      # A push would dismiss the reviews of an equal pull request.
+      if [ -z "$earlier" ] || ! git diff --quiet "$earlier" HEAD -- network; then
+        git -c credential.helper= -c credential.helper='!f() { echo username=tenure; echo "password=$TENURE_GIT_TOKEN"; }; f' \
+          push --quiet --force-with-lease="tenure/pull:$earlier" \
+          -o merge_request.create -o merge_request.target=main -o merge_request.remove_source_branch \
+          "$CI_PROJECT_URL.git" HEAD:refs/heads/tenure/pull
+      fi
+      exit "$status"

@@ -17,7 +17,7 @@ import {
   editorSettings,
   exampleFiles,
   settingsFiles,
-  workflowFile,
+  workflowFiles,
 } from "./starter-files.ts";
 import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 import { readOptionalText } from "../../text-file.ts";
@@ -79,12 +79,9 @@ async function init(session: Session, folder: string, options: InitOptions): Pro
 
   // The next put would apply an example that was added to existing services.
   const hasServices = (await readdir(join(folder, directory)).catch(() => [])).length > 0;
-  const workflow = forge && workflowFile(forge, inRepository, branch);
-  const files = [
-    ...(hasServices ? [] : await exampleFiles(directory)),
-    ...settingsFiles(directory),
-    ...(workflow ? [workflow] : []),
-  ];
+  const workflows = forge === undefined ? [] : workflowFiles(forge, inRepository, branch);
+  const [workflow] = workflows;
+  const files = [...(hasServices ? [] : await exampleFiles(directory)), ...settingsFiles(directory), ...workflows];
   const kept = files.filter(({ path }) => exists(join(folder, path)));
   const missing = files.filter((file) => !kept.includes(file));
   await writeNewFiles(folder, missing);
@@ -103,7 +100,7 @@ async function init(session: Session, folder: string, options: InitOptions): Pro
   else if (workflow && kept.includes(workflow))
     notes.push(`If ${workflow.path} lacks Tenure's jobs, run this in an empty directory and copy them.`);
   else if (workflow && inRepository !== directory)
-    notes.push(`Move ${workflow.path} to the root of the Git repository.`);
+    notes.push(`Move ${workflows.map(({ path }) => path).join(" and ")} to the root of the Git repository.`);
   return { directory: folder, written: missing.map(({ path }) => path), kept: kept.map(({ path }) => path), notes };
 }
 

@@ -35,12 +35,19 @@ export async function exampleFiles(directory: string): Promise<readonly NewFile[
   ];
 }
 
-export function workflowFile(forge: Forge, directory: string, branch: string): NewFile {
-  const text = packaged("examples", "ci", `${forge}.yml`)
+/** The one for plans comes first. GitLab has all jobs in that one. */
+export function workflowFiles(forge: Forge, directory: string, branch: string): readonly NewFile[] {
+  const path = WORKFLOW_PATHS[forge];
+  const plans = { path, text: workflowText(forge, directory, branch) };
+  if (forge === "gitlab") return [plans];
+  return [plans, { path: path.replace(".yml", "-pull.yml"), text: workflowText(`${forge}-pull`, directory, branch) }];
+}
+
+function workflowText(example: string, directory: string, branch: string): string {
+  return packaged("examples", "ci", `${example}.yml`)
     .replace(/^# Copy to .*?(?=Add the)/su, "# ")
     .replace("see forks.yml", "see examples/ci/forks.yml in Tenure's package")
     .replace(/\b(?:network|main)\b/gu, (word) => (word === "main" ? branch : directory));
-  return { path: WORKFLOW_PATHS[forge], text };
 }
 
 const SCHEMAS = ".vscode/schemas";

@@ -1,0 +1,84 @@
+# Copy to .github/workflows/tenure-pull.yml. Replace `network` with the directory of your services, and `main` with the
+# protected branch. Add the secret TENURE_GIT_TOKEN, of a user who may push a branch and open a pull request.
+# The job's own token will not do, because its pull requests start no workflow.
+name: Tenure pull
+
+on:
+  schedule:
+    - cron: "17 5 * * *"
+  workflow_dispatch:
+
+jobs:
+  pull:
+    runs-on: self-hosted
+    steps:
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - name: Install the server's release of the CLI
+        env:
+          TENURE_URL: ${{ secrets.TENURE_URL }}
+        run: |
+          cli=$(mktemp -d "${RUNNER_TEMP:-/tmp}/tenure.XXXXXX")
+          node --input-type=module - "${TENURE_URL:?is not set for this job}" "$cli/install.mjs" <<'END'
+          import { writeFileSync } from "node:fs";
+          for (const server of process.argv[2].split(",")) {
+            try {
+              const url = new URL("/cli/install.mjs", server);
+              const isPrivate = url.protocol === "https:" || /^(localhost|127(\.\d+){3}|\[::1\])$/.test(url.hostname);
+              if (!isPrivate && process.env.TENURE_API_PLAINTEXT !== "true") throw new Error("use https");
+              const reply = await fetch(url, { redirect: "error", signal: AbortSignal.timeout(60000) });
+              if (!reply.ok) throw new Error(`HTTP ${reply.status}`);
+              writeFileSync(process.argv[3], await reply.text());
+              process.exit(0);
+            } catch (error) {
+              console.error(`Cannot get the CLI from ${server}: ${error.cause?.message || error.message}`);
+            }
+          }
+          console.error("Check TENURE_URL. For a private CA, set NODE_EXTRA_CA_CERTS.");
+          process.exit(1);
+          END
+          node "$cli/install.mjs" "$cli/tenure"
+          echo "$cli/tenure/bin" >> "$GITHUB_PATH"
+      - uses: actions/checkout@v4
+        with:
+          ref: main
+          fetch-depth: 0
+          persist-credentials: false
+      - name: Pull, and open a pull request
+        env:
+          TENURE_URL: ${{ secrets.TENURE_URL }}
+          TENURE_TOKEN: ${{ secrets.TENURE_TOKEN }}
+          GIT_TOKEN: ${{ secrets.TENURE_GIT_TOKEN }}
+        run: |
+          status=0
+          report=$(tenure pull network) || status=$?
+          echo "$report"
+          # With 3, some differences are left for a person. The others still get their pull request.
+          if [ "$status" != 0 ] && [ "$status" != 3 ]; then exit "$status"; fi
+          git add --all network
+          if git diff --cached --quiet; then exit "$status"; fi
+          title="Pull changes that were made outside Git"
+          git -c user.name=Tenure -c user.email=tenure@example.invalid commit --quiet -m "$title" -m "$report"
+          earlier=$(git rev-parse --quiet --verify origin/tenure/pull || true)
+          if [ -n "$earlier" ] && git log --format=%ce "HEAD..$earlier" | grep -qvx tenure@example.invalid; then
+            echo "Somebody has added commits to the branch tenure/pull. Merge or delete it first." >&2
+            exit 1
+          fi
+          # A push would dismiss the reviews of an equal pull request.
+          if [ -z "$earlier" ] || ! git diff --quiet "$earlier" HEAD -- network; then
+            git -c credential.helper= -c credential.helper='!f() { echo username=tenure; echo "password=$GIT_TOKEN"; }; f' \
+              push --quiet --force-with-lease="tenure/pull:$earlier" origin HEAD:refs/heads/tenure/pull
+          fi
+          node --input-type=module - "$title" "$report" <<'END'
+          const { GITHUB_API_URL, GITHUB_REPOSITORY, GIT_TOKEN } = process.env;
+          const [title, report] = process.argv.slice(2);
+          const reply = await fetch(`${GITHUB_API_URL}/repos/${GITHUB_REPOSITORY}/pulls`, {
+            method: "POST",
+            headers: { authorization: `token ${GIT_TOKEN}`, "content-type": "application/json" },
+            body: JSON.stringify({ title, head: "tenure/pull", base: "main", body: report.replace(/^/gm, "    ") }),
+          });
+          const text = await reply.text();
+          if (!reply.ok && !text.includes("already exists")) throw new Error(`HTTP ${reply.status}: ${text}`);
+          END
+          exit "$status"
