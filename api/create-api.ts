@@ -22,6 +22,7 @@ import { type WorkerOptions, addWorkerRoutes } from "./workers/routes.ts";
 import { addPlanRoutes } from "./plans/routes.ts";
 import { addQueryRoutes } from "./queries/routes.ts";
 import { type SourceOptions, addSourceRoutes } from "./sources/routes.ts";
+import { addPullRoutes } from "./pulls/routes.ts";
 import { addServiceRoutes } from "./services/routes.ts";
 import type { AuthSettings } from "../runtime/api/auth-settings.ts";
 import { guardScopes } from "./identity/guard-scopes.ts";
@@ -144,6 +145,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   addDeviceRoutes(app, context, options.watches);
   addCredentialRoutes(app, context);
   addServiceRoutes(app, context);
+  addPullRoutes(app, context);
   addComplianceRoutes(app, context, options);
   addChangeRoutes(app, context);
   addSourceRoutes(app, context, options);

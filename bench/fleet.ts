@@ -28,6 +28,7 @@ import { runningFigures } from "./fleet/running.ts";
 import { stateReportFigures } from "./fleet/state-report.ts";
 import { heldFigures } from "./fleet/held.ts";
 import { eachFigures, procedureFigures } from "./fleet/procedures.ts";
+import { pullFigures } from "./fleet/pull.ts";
 import { toolFigures } from "./fleet/tools.ts";
 import { earlierChangeFigures, earlierHeldFigures } from "./fleet/earlier-commit.ts";
 
@@ -66,6 +67,7 @@ export const fleetBench: Bench = {
     "earlier-held": earlierHeldFigures,
     procedure: (options) => procedureFigures(shapeOf(options, 10), options.runs),
     each: (options) => eachFigures(shapeOf(options, 200, SMALL_LEAFS)),
+    pull: (options) => pullFigures({ ...shapeOf(options, 100, 500), model: "openconfig" }, options.runs),
     soak: soakFigures,
   },
 };

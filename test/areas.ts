@@ -266,14 +266,15 @@ export const AREAS: readonly Area[] = [
     sources: [
       "services/**",
       "!services/{resources,discovery,procedures}/**",
-      ...nouns("changes services pools history"),
+      ...nouns("changes services pools pulls history"),
     ],
     tests: [
       ...tests("property/services", "*"),
+      ...tests("peers", "pull-families"),
       ...tests("integration/services", "!(compliance-gate)"),
       ...tests("integration/api", "api-desired api-history api-nested api-pools api-revisions"),
       ...tests("pipeline", "definitions directory-puts emergency-change file-edits manual-plans newer-puts overrides"),
-      ...tests("pipeline", "rollback scope"),
+      ...tests("pipeline", "pull rollback scope"),
     ],
     story: tests("pipeline", "overrides"),
   },

@@ -121,6 +121,10 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
       load: async () => (await import("./services/discover.ts")).addDiscover,
     },
     {
+      words: { pull: "Edit the files of a directory so that they state desired state" },
+      load: async () => (await import("./pulls/pull.ts")).addPull,
+    },
+    {
       words: { definition: "List, show and remove service definitions" },
       load: async () => (await import("./services/definition.ts")).addDefinition,
     },
@@ -251,7 +255,7 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
 const EVERYDAY: Readonly<Record<string, readonly string[]>> = {
   Start: ["demo", "init", "up", "user", "login", "console"],
   "Adopt a network": ["device", "inventory", "import", "export", "discover"],
-  "Change it": ["load", "set", "service", "approve", "plan", "freeze"],
+  "Change it": ["load", "set", "service", "pull", "approve", "plan", "freeze"],
   "Inspect it": ["status", "changes", "show", "search", "drift", "compliance", "history"],
 };
 

@@ -13,6 +13,7 @@ import { exportRoutes } from "./export/routes.ts";
 import { impactRoutes } from "./impact/routes.ts";
 import { planRoutes } from "./plans/routes.ts";
 import { poolRoutes } from "./pools/routes.ts";
+import { pullRoutes } from "./pulls/routes.ts";
 import { queryRoutes } from "./queries/routes.ts";
 import { reportRoutes } from "./reports/routes.ts";
 import { runningRoutes } from "./running/routes.ts";
@@ -30,6 +31,7 @@ type RouteTables = typeof systemRoutes &
   typeof serviceRoutes &
   typeof sourceRoutes &
   typeof poolRoutes &
+  typeof pullRoutes &
   typeof freezeRoutes &
   typeof queryRoutes &
   typeof complianceRoutes &
@@ -52,6 +54,7 @@ export const routes: RouteTables = {
   ...serviceRoutes,
   ...sourceRoutes,
   ...poolRoutes,
+  ...pullRoutes,
   ...freezeRoutes,
   ...queryRoutes,
   ...complianceRoutes,

@@ -50,7 +50,7 @@ export function fieldText(key: string, value: unknown): string {
   return `${memberLines(key, value, 0).join("\n")}\n`;
 }
 
-function memberLines(key: string, value: unknown, depth: number): string[] {
+export function memberLines(key: string, value: unknown, depth: number): string[] {
   const label = `${scalarText(key)}:`;
   if (value instanceof LiteralBlock) return [`${label} ${value.header}`, ...value.rows.map((row) => `  ${row}`)];
   const line = `${label} ${flowText(value)}`;
@@ -60,7 +60,7 @@ function memberLines(key: string, value: unknown, depth: number): string[] {
   return [label, ...blockLines(value, depth + 1).map((each) => `  ${each}`)];
 }
 
-function blockLines(value: unknown, depth: number): string[] {
+export function blockLines(value: unknown, depth: number): string[] {
   if (!Array.isArray(value)) return entriesOf(value).flatMap(([key, each]) => memberLines(key, each, depth));
   return value.flatMap((item: unknown) => {
     const line = flowText(item);
@@ -69,7 +69,7 @@ function blockLines(value: unknown, depth: number): string[] {
   });
 }
 
-function flowText(value: unknown): string {
+export function flowText(value: unknown): string {
   if (value instanceof Verbatim) return value.text;
   if (Array.isArray(value)) return `[${value.map(flowText).join(", ")}]`;
   if (!isCollection(value)) return typeof value === "string" ? scalarText(value) : String(value);

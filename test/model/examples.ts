@@ -141,6 +141,12 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     { kind: "revert", pick: 0, ...WHOLE, check: "state" },
     put("file", "s5", NONE, { ...WHOLE, check: "except" }),
   ],
+  "a pull writes an edit and a newer put into the files, and names an override on one of two targets": [
+    { kind: "edit", place: "cli a", value: "2", ...APPROVED },
+    { kind: "edit", place: "e1 b", value: "2", ...APPROVED },
+    put("document", "s2", leaf("c", "3")),
+    { kind: "pull" },
+  ],
   "a search finds the exported lines while desired and running configuration differ": [
     { kind: "edit", place: "e1 a", value: "2", ...APPROVED },
     { kind: "out-of-band", place: "cli a", value: "2", isChecked: true },

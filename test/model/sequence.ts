@@ -14,6 +14,7 @@ import { request } from "./planning.ts";
 import type { Product } from "./product.ts";
 import { CLI, DEVICES } from "./reference.ts";
 import { mayRotate, rotate } from "./rotating.ts";
+import { pull } from "./pulling.ts";
 import { search } from "./searching.ts";
 import type { Planning, Request, Step } from "./steps.ts";
 import { applySuspended } from "./suspending.ts";
@@ -76,6 +77,8 @@ export class Sequence extends Trial {
         return rotate(this, step.fault);
       case "search":
         return search(this, step.phrases);
+      case "pull":
+        return pull(this);
       case "clock":
         this.note(`the clock is wrong by ${step.hours} h`);
         return this.product.setClock(step.hours);

@@ -91,6 +91,7 @@ export type Step =
   /** A change is made on a device and imported. The store then loses the import, and that is accepted. */
   | { readonly kind: "lose"; readonly place: string; readonly value: string | undefined }
   | { readonly kind: "import" | "drift"; readonly device: string }
+  | { readonly kind: "pull" }
   | { readonly kind: "search"; readonly phrases: readonly string[] }
   | { readonly kind: "variable"; readonly device: string; readonly value: string }
   /** The server restarts with other patterns for the CLI device, or with the first ones again. */

@@ -455,6 +455,7 @@ export function stepOf({ weights, services, places, edits, fates, perDevice, che
     lose: { place, value: valueOrNone },
     import: { device },
     drift: { device },
+    pull: {},
     search: { phrases: fc.subarray(PHRASES, { minLength: 3, maxLength: 5 }) },
     decommission: planning,
     sync: { value, ...planning },

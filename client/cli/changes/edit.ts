@@ -18,6 +18,11 @@ interface SetFlags extends ChangeFlags {
   readonly after?: string;
 }
 
+interface LoadFlags extends ChangeFlags {
+  readonly replace?: readonly string[];
+  readonly into?: string;
+}
+
 export function addEdit(program: Command, cli: CliRun): void {
   addCommand<SetFlags>(program, cli, {
     usage: "set <device> <path> [value]",
@@ -63,25 +68,38 @@ export function addEdit(program: Command, cli: CliRun): void {
     run: (call) => submit(call, { kind: "delete", path: argument(call.args, 1), also: call.options.also }),
   });
 
-  addCommand<ChangeFlags & { readonly replace?: readonly string[] }>(program, cli, {
+  addCommand<LoadFlags>(program, cli, {
     usage: "load <device> <file>",
     summary: "Plan merging an XML, JSON, YAML or CLI text file into the configuration. DEVICE is a name or a selector.",
     examples: [
       "tenure load r1 ports.xml",
       "tenure load mx1 ticket.set",
       "tenure load role=leaf vlans.yaml --replace /vlans",
+      "tenure load sw1 port.cfg --into network/",
     ],
     options: [
       repeated("--replace <path>", "below this path, also delete what the file lacks; repeatable"),
+      option("--into <dir>", "edit the files of this directory instead, and make no plan").conflicts(planningFlags()),
       ...changeFlags(),
     ],
-    run: async (call) =>
-      submit(call, {
-        kind: "load",
-        file: await readTextFile(argument(call.args, 1), INPUT_LIMITS.load),
-        replace: call.options.replace,
-      }),
+    run: load,
   });
+}
+
+/** The options that only a plan has. */
+function planningFlags(): string[] {
+  return changeFlags()
+    .map((each) => each.attributeName())
+    .filter((name) => name !== "preview");
+}
+
+async function load(call: CommandCall<LoadFlags>): Promise<ExitCode> {
+  const { session, args, options } = call;
+  const { replace, into, preview } = options;
+  const file = await readTextFile(argument(args, 1), INPUT_LIMITS.load);
+  if (into === undefined) return submit(call, { kind: "load", file, replace });
+  const { loadInto } = await import("../pulls/pull.ts");
+  return loadInto(session, { devices: [argument(args, 0)], file, replace }, { into, preview });
 }
 
 function insertOf({ first, last, before, after }: SetFlags): Extract<Edit, { kind: "set" }>["insert"] {

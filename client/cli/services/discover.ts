@@ -137,6 +137,6 @@ async function selected({ api }: Session, selectors: readonly string[]): Promise
   return [...devices.values()];
 }
 
-function hasDrift({ sync }: DeviceView): boolean {
+export function hasDrift({ sync }: DeviceView): boolean {
   return sync.kind === "drift" || (sync.kind === "unchecked" && sync.last?.kind === "drift");
 }

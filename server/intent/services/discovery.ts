@@ -100,6 +100,14 @@ export async function originShare(
   return target && statedShare(target, { origin, stored, providerConfigs, breathe });
 }
 
+/** Finds the devices by id, as they are at the present revision. Undefined for one that is not imported. */
+export async function discoveryTargets(
+  context: ServerContext,
+): Promise<(id: string) => Promise<DiscoveryTarget | undefined>> {
+  const snapshot = await currentSnapshot(context.store);
+  return async (id) => targetOf(context, await context.device(id), snapshot);
+}
+
 async function currentSnapshot(store: GraphStore): Promise<Snapshot> {
   const revision = await store.currentRevision();
   const last = snapshots.get(store);

@@ -33,6 +33,8 @@ import { requestInMemory } from "../../../services/put/memory/request-in-memory.
 import type { PresentState } from "../../../services/put/present-state.ts";
 import type { PutRequest } from "../../../services/put/put-request.ts";
 import { type ProposedPut, compilePut, put } from "../../../services/put/put.ts";
+import { draftsOf } from "../../../services/ownership/draft/device-draft.ts";
+import { statusOf } from "../../../services/status.ts";
 import { acceptBody } from "../ownership-state.ts";
 import { valueOf } from "../results.ts";
 
@@ -133,6 +135,19 @@ export class ResourceLab {
   acceptDrift(running: ResourceLab): void {
     this.#state = { ...this.#state, devices: new Map([["r1", { ...this.desired, items: running.desired.items }]]) };
     this.repair = false;
+  }
+
+  /** Like `acceptDrift`, and the services that it overrides become inconsistent. */
+  acceptOverrides(running: ResourceLab): void {
+    this.acceptDrift(running);
+    const drafts = draftsOf(this.#state, new Map([["r1", this.#schema]]));
+    const statuses = [...this.#state.services.values()].map(({ name, status }) => ({
+      service: name,
+      status: statusOf(name, drafts, status, { kind: "observation" }),
+    }));
+    const basis = { devices: [], services: [], definitions: [] };
+    const nothing = { devices: [], services: [], definitions: [], evidence: [] };
+    this.#state = acceptBody(this.#state, { format: "tenure-revision/1", ...nothing, statuses, basis });
   }
 
   /** From desired state as a put sees it, or from a data tree as a plan does. */

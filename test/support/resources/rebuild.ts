@@ -10,7 +10,7 @@ import { changesOf } from "./edits/trial.ts";
 import { ResourceLab } from "./lab.ts";
 
 /** By path: the nodes with nothing below them, without OpenConfig's copies of keys. */
-function valuesOf(lab: ResourceLab): Map<string, string> {
+export function valuesOf(lab: ResourceLab): Map<string, string> {
   const isKeyCopy = (path: string): boolean => {
     const [, entry = "", name = ""] = /^(.*\])\/config\/([\w-]+)$/u.exec(path) ?? [];
     return entry.slice(listPathText(entry).length).includes(`[${name}=`);
@@ -23,7 +23,7 @@ function valuesOf(lab: ResourceLab): Map<string, string> {
 }
 
 /** Puts the documents that no error names. */
-async function putAccepted(lab: ResourceLab, text: string) {
+export async function putAccepted(lab: ResourceLab, text: string) {
   const refused: string[] = [];
   for (let open = text; ; ) {
     const errors = await lab.refusals(open);

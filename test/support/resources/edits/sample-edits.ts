@@ -265,7 +265,7 @@ export function samplesOf({ family, lacks = [], adapted = {} }: FamilyCase): Sam
   });
 }
 
-async function labWith(start: ResourceLab, samples: readonly Sample[]): Promise<ResourceLab> {
+export async function labWith(start: ResourceLab, samples: readonly Sample[]): Promise<ResourceLab> {
   const lab = start.fork();
   lab.forgetServices();
   if (samples.length > 0) await lab.put(samples.map(({ kind, name, spec }) => resource(kind, name, spec)));

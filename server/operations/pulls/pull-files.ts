@@ -1,0 +1,147 @@
+/** `tenure pull` and `tenure load --into`: gives the pull its sources. Makes no plan and no revision. */
+import type { PullRequest, PulledFiles } from "../../../contract/api/pulls/routes.ts";
+import { type Result, failure } from "../../../model/diagnostic.ts";
+import { sortNaturally } from "../../../model/natural-order.ts";
+import { breathe } from "../../../runtime/in-turns.ts";
+import type { ServiceState } from "../../../services/desired-state.ts";
+import type { OutdatedReason } from "../../../services/inputs/outdated-reason.ts";
+import { type PresentInputs, outdatedReasons } from "../../../services/inputs/outdated.ts";
+import type { NamedText, PullNote, TrialPut } from "../../../services/pull/pull-sources.ts";
+import { pull } from "../../../services/pull/pull.ts";
+import { put } from "../../../services/put/put.ts";
+import { RefusedError } from "../../base/refused-error.ts";
+import { RequestError, conflict } from "../../base/request-error.ts";
+import { readFiles } from "../../base/stored/read-files.ts";
+import { readDocuments } from "../../delivery/changes/put-documents.ts";
+import { presentState } from "../../delivery/changes/put-state.ts";
+import { providerConfigs } from "../../intent/changes/provider-configs.ts";
+import { discoveryTargets } from "../../intent/services/discovery.ts";
+import { readPresentInputs } from "../../intent/services/lifecycle/outdated-services.ts";
+import { desiredNow } from "../../inventory/devices/current-desired.ts";
+import type { ServerContext } from "../../inventory/server-context.ts";
+import { heldIn } from "./held-devices.ts";
+import { compareWithLastApplied, storedText } from "./last-applied.ts";
+import { compileLoad, goalAfter, presentGoal } from "./pull-goals.ts";
+import { originOf, servicesOf } from "./pull-origin.ts";
+
+/** With these, a service still gives the output of its last put. */
+const HARMLESS: readonly OutdatedReason["kind"][] = ["family", "renamed", "not-imported"];
+
+export async function pullFiles(context: ServerContext, request: PullRequest, actor: string): Promise<PulledFiles> {
+  const revision = await context.store.currentRevision();
+  const pulled = await pullAt(context, request, { actor, revision }).catch((error: unknown) => {
+    throw error instanceof RefusedError ? refused(error.message, error.diagnostics) : error;
+  });
+  if ((await context.store.currentRevision()) === revision) return pulled;
+  throw conflict("stale-basis", "desired state changed during the pull. No file was changed", "repeat the command");
+}
+
+function refused(message: string, diagnostics: RefusedError["diagnostics"]): RequestError {
+  return new RequestError(400, { code: "Refused", message, diagnostics });
+}
+
+async function pullAt(
+  context: ServerContext,
+  request: PullRequest,
+  { actor, revision }: { readonly actor: string; readonly revision: number },
+): Promise<PulledFiles> {
+  const { store } = context;
+  const { files, otherPaths = [], isCommitted = false } = request;
+  const read = await readFiles(context.caches, files);
+  if (read.kind === "error") throw refused("the files are invalid; none was changed", read.diagnostics);
+  const documents = read.value;
+  const now = await desiredNow(store);
+  const present = await readPresentInputs(store, now);
+  const all = await now.services();
+  const origin = originOf(request, documents, all);
+  const services = servicesOf(origin, documents, all);
+  const load = request.load && (await compileLoad(context, request.load, actor));
+  const wanted = load?.devices ?? [...new Set(services.flatMap(({ targets }) => targets))];
+  const directory = { origin, isCommitted, documents, services, definitions: await now.definitions(), present };
+  const held = await heldIn(context, directory, load?.devices ?? []);
+  const devices = wanted.filter((id) => !held.devices.has(id));
+  const { newer, edited } = await compareWithLastApplied(context, directory);
+  const goal = presentGoal(context, services, await discoveryTargets(context));
+  const pulled = await pull(
+    { files, documents, otherPaths },
+    {
+      ...(load === undefined ? { goal } : { goal: goalAfter(context, goal, load, revision), before: goal }),
+      inventory: present.inventory.devices,
+      devices,
+      taken: all.map(({ name }) => name),
+      frozen: frozenServices(services, held.services, present),
+      storedText: (service) => storedText(store, service, present),
+      tryPut: (texts, removed) => tryPut(context, texts, removed),
+      newer: newer.filter(({ kind, name }) =>
+        kind === "service" ? !held.services.has(name) : held.devices.size === 0,
+      ),
+      edited,
+      providerConfigs: await providerConfigs(now),
+      breathe,
+    },
+  );
+  const nameOf = (id: string): string => present.inventory.device(id)?.name ?? id;
+  const heldNotes = [...held.devices].flatMap(([id, procedure]) =>
+    load?.devices.includes(id) === false ? [] : heldNote(nameOf(id), procedure),
+  );
+  const own = new Set(services);
+  const compared = new Set(devices);
+  const others = all.filter(
+    (each) => !own.has(each) && each.details?.origin === undefined && each.targets.some((id) => compared.has(id)),
+  );
+  return {
+    revision,
+    origin,
+    devices: sortNaturally(devices.map(nameOf), String),
+    files: pulled.files,
+    notPulled: [...pulled.notes, ...heldNotes],
+    rest: pulled.rests.map(({ device, rest }) => ({
+      device,
+      nodes: rest.map(({ path, reason, values }) => ({ path, reason, values })),
+    })),
+    otherServices: others.map(({ name }) => name),
+    warnings: load?.warnings ?? [],
+  };
+}
+
+function heldNote(device: string, procedure: string): PullNote {
+  const message = `procedure ${procedure} may have temporary changes on it. Repeat this after the procedure has ended`;
+  return { reason: "held", subject: device, message };
+}
+
+/** Adapting an outdated service to its devices would undo the change of a variable or label that is still to be applied. */
+function frozenServices(
+  services: readonly ServiceState[],
+  held: ReadonlySet<string>,
+  present: PresentInputs,
+): ReadonlyMap<string, string> {
+  const frozen = new Map<string, string>();
+  for (const service of services) {
+    const reason = outdatedReasons(service, present).find(({ kind }) => !HARMLESS.includes(kind));
+    if (reason !== undefined) frozen.set(service.name, `it is outdated (${reason.message}). Put the directory first`);
+    if (held.has(service.name)) frozen.set(service.name, "a procedure holds one of its devices");
+  }
+  return frozen;
+}
+
+async function tryPut(
+  context: ServerContext,
+  files: readonly NamedText[],
+  pruned: readonly string[],
+): Promise<Result<TrialPut>> {
+  try {
+    const read = await readDocuments(context, { format: "tenure-submission/1", files, repair: false }, {});
+    const documents = { ...read, pruned };
+    return await put(documents, presentState(context, documents, { driftOf: noDrift }));
+  } catch (error) {
+    if (!(error instanceof RefusedError)) throw error;
+    const { message, diagnostics } = error;
+    return failure(
+      diagnostics.length > 0 ? diagnostics : [{ code: "Refused", severity: "error", message, places: [] }],
+    );
+  }
+}
+
+function noDrift(): Promise<{ readonly services: ReadonlySet<string>; readonly reason: "drift" }> {
+  return Promise.resolve({ services: new Set(), reason: "drift" });
+}

@@ -1,0 +1,50 @@
+/** The desired state that a pull writes down: the present one, or the one after a load that is not made. */
+import type { PullRequest } from "../../../contract/api/pulls/routes.ts";
+import type { DeviceWrites, RevisionBody } from "../../../services/desired-state.ts";
+import type { Goal } from "../../../services/pull/pull-sources.ts";
+import { written } from "../../../services/put/memory/state-after.ts";
+import { storeEdit } from "../../base/stored/stored-edit.ts";
+import { compileStoredEdit } from "../../delivery/changes/edit.ts";
+import { fileEdits } from "../../intent/services/overrides/file-edits.ts";
+import { findDevices } from "../../inventory/devices/find-device.ts";
+import type { ServerContext } from "../../inventory/server-context.ts";
+
+export interface CompiledLoad {
+  readonly devices: readonly string[];
+  readonly body: RevisionBody;
+  readonly warnings: readonly string[];
+}
+
+export function presentGoal(context: ServerContext, services: Goal["services"], targetOf: Goal["targetOf"]): Goal {
+  return { services, targetOf, searchEdits: (service) => fileEdits(context, service) };
+}
+
+export async function compileLoad(
+  context: ServerContext,
+  { devices: given, ...load }: NonNullable<PullRequest["load"]>,
+  actor: string,
+): Promise<CompiledLoad> {
+  const devices = (await findDevices(context.store, given)).map(({ id }) => id);
+  const edit = await storeEdit(context.store, devices, { kind: "load", ...load, refusesUnmatched: true });
+  const { proposal, warnings = [], terms } = await compileStoredEdit(context, edit, { actor });
+  const notices = (terms?.notices ?? []).map(({ text }) => text);
+  return {
+    devices,
+    body: proposal.body,
+    warnings: [...warnings.map(({ name, message }) => `${name}: ${message}`), ...notices],
+  };
+}
+
+export function goalAfter(context: ServerContext, present: Goal, { body }: CompiledLoad, revision: number): Goal {
+  const statuses = new Map(body.statuses.map(({ service, status }) => [service, status]));
+  const writes = new Map<string, DeviceWrites>(body.devices.map((each) => [each.device, each]));
+  return {
+    services: present.services.map((each) => ({ ...each, status: statuses.get(each.name) ?? each.status })),
+    targetOf: async (id) => {
+      const target = await present.targetOf(id);
+      const own = writes.get(id);
+      return target && own ? { ...target, desired: written(target.desired, own, revision + 1) } : target;
+    },
+    searchEdits: (service) => fileEdits(context, service, body.devices),
+  };
+}

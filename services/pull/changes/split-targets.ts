@@ -1,0 +1,72 @@
+/**
+ * Combines the wordings that a document needs on each of its devices. The unchanged devices keep it, or else the group
+ * that overrides it least. Each other group gets a copy.
+ *
+ *     targets             sw1         sw2         result
+ *     [sw1, sw2]          mtu 9000    mtu 9000    the document gets mtu 9000
+ *     [sw1, sw2]          unchanged   mtu 9000    targets [sw1], and a copy NAME-sw2
+ *     [role=access]       unchanged   gone        when: device != "sw2", because no selector excludes a name
+ */
+import { isSelector, selects } from "../../../model/device-selector.ts";
+import { grouped } from "../../../model/grouped.ts";
+import { sortNaturally } from "../../../model/natural-order.ts";
+import { slug } from "../../discovery/file-places.ts";
+import { type DataMap, dataKey, interleaved, isList, member, textMember, withMembers } from "../data/document-data.ts";
+import type { PullDevice } from "../pull-sources.ts";
+import type { Outcome } from "./document-change.ts";
+import type { Wording } from "./read-device.ts";
+
+export interface DeviceWording {
+  readonly device: PullDevice;
+  readonly wording: Wording;
+  /** The document does not target the device yet. */
+  readonly isNew: boolean;
+  readonly isOverridden: boolean;
+}
+
+const NAME_LENGTH = 63;
+
+/** `all` has each device on which the document has an object. */
+export function combined(stored: DataMap, all: readonly DeviceWording[], taken: ReadonlySet<string>): Outcome {
+  const staying = all.filter(({ wording }) => wording !== undefined);
+  const groups = grouped(staying, ({ wording }) => dataKey(wording));
+  const intact = (group: readonly DeviceWording[]): number => group.filter((each) => !each.isOverridden).length;
+  const [largest] = [...groups.values()].sort((a, b) => intact(b) - intact(a) || b.length - a.length);
+  const kept = groups.get(dataKey(stored)) ?? largest ?? [];
+  const document = kept[0]?.wording;
+  if (document === undefined) return { document, splits: [] };
+  const leaving = all.flatMap((each) => (kept.includes(each) || each.isNew ? [] : each.device));
+  const joining = kept.flatMap(({ device, isNew }) => (isNew ? device.name : []));
+  const splits = [...groups.values()].filter((group) => group !== kept).map((group) => copyFor(group, taken));
+  return { document: withTargets(document, leaving, joining), splits };
+}
+
+function withTargets(document: DataMap, leaving: readonly PullDevice[], joining: readonly string[]): DataMap {
+  const written = member(document, "targets");
+  if (!isList(written)) return excluding(document, leaving);
+  const names = new Set(leaving.map(({ name }) => name));
+  const others = written.filter((each) => typeof each === "string").filter((each) => !names.has(each));
+  const selected = leaving.filter((device) => others.some((each) => isSelector(each) && selects(each, device)));
+  const targets = interleaved(others, sortNaturally([...others, ...joining], String));
+  return excluding({ ...document, targets }, selected);
+}
+
+function excluding(document: DataMap, devices: readonly PullDevice[]): DataMap {
+  if (devices.length === 0) return document;
+  const condition = textMember(document, "when");
+  const earlier = condition === "" ? [] : [/\|\||\?/u.test(condition) ? `(${condition})` : condition];
+  const when = [...earlier, ...devices.map(({ name }) => `device != '${name}'`)].join(" && ");
+  const keys = interleaved(Object.keys(document), ["targets", "when"]);
+  return withMembers({}, { ...Object.fromEntries(keys.map((key) => [key, member(document, key)])), when });
+}
+
+function copyFor(group: readonly DeviceWording[], taken: ReadonlySet<string>): DataMap {
+  const wording = group[0]?.wording ?? {};
+  const names = group.map(({ device }) => device.name);
+  const targets = sortNaturally(names, String);
+  const withEnd = (end: string): string => textMember(wording, "name").slice(0, NAME_LENGTH - end.length) + end;
+  const scope = slug(targets[0] ?? "").slice(0, 30);
+  let name = slug(withEnd(`-${scope}`));
+  for (let number = 2; taken.has(name); number += 1) name = slug(withEnd(`-${scope}-${String(number)}`));
+  return withMembers(wording, { name, targets, when: undefined });
+}

@@ -1,0 +1,84 @@
+/** The ways to write a stored resource document so that it states what discovery reads on one device. */
+import type { DiscoveryTarget, ProofOptions } from "../../discovery/trials.ts";
+import { closestWording } from "../data/closest-wording.ts";
+import {
+  type DataMap,
+  type Field,
+  dataKey,
+  interleaved,
+  isMap,
+  isSameData,
+  member,
+  withMembers,
+} from "../data/document-data.ts";
+import { sameOutputTest, withSecrets } from "./document-output.ts";
+
+export interface DeviceContext extends ProofOptions {
+  /** Without the links of the documents that are being rewritten. */
+  readonly target: DiscoveryTarget;
+}
+
+/** They say how to create the object, so they have no effect on a device that has it. */
+const CONVENTIONS = ["layout", "notation"];
+
+/** Two compilations each. Beyond that, the rest of a document gets the discovered wording. */
+const MAX_TRIALS = 100;
+
+/** The best first. Only a put can tell whether the secrets of the document are still those of the device. */
+export async function wordingsOf(
+  stored: DataMap,
+  discovered: DataMap,
+  family: string,
+  context: DeviceContext,
+): Promise<readonly DataMap[]> {
+  const wanted = withDiscovered(stored, discovered, family);
+  const closest = await closestDocument(stored, wanted, context);
+  const isChanged = !isSameData(closest, stored);
+  const conventions = CONVENTIONS.filter((key) => {
+    const isComputed = dataKey(member(stored, key)).includes("${");
+    return !isComputed && (isChanged || member(discovered, key) !== undefined);
+  });
+  const best = withMembers(closest, Object.fromEntries(conventions.map((key) => [key, member(wanted, key)])));
+  const plain = withMembers(wanted, { exclusive: member(discovered, "exclusive") });
+  return [best, withSecrets(best) as DataMap, plain];
+}
+
+export async function closestDocument(written: DataMap, wanted: DataMap, context: DeviceContext): Promise<DataMap> {
+  if (isSameData(written, wanted)) return written;
+  const hasSameOutput = await sameOutputTest(wanted, context.target, context);
+  let trials = 0;
+  const fits = async (document: Field): Promise<boolean> =>
+    isMap(document) && ++trials <= MAX_TRIALS && (await hasSameOutput(document));
+  return (await closestWording(written, wanted, fits)) as DataMap;
+}
+
+/** The stored document keeps its name, targets and settings, and its sections for other families. */
+export function withDiscovered(stored: DataMap, discovered: DataMap, family: string): DataMap {
+  const isSameKind = member(stored, "kind") === member(discovered, "kind");
+  const sections = ["native", ...CONVENTIONS].map((key) => {
+    const written = member(stored, key);
+    const others = isMap(written) && isSameKind ? written : {};
+    const all = withMembers(others, { [family]: member(member(discovered, key), family) });
+    return [key, Object.keys(all).length === 0 ? undefined : all] as const;
+  });
+  const hasLists = member(discovered, "exclusive") !== undefined;
+  const result = withMembers(stored, {
+    kind: member(discovered, "kind"),
+    exclusive: hasLists && isSameKind ? exclusiveOf(stored, discovered) : member(discovered, "exclusive"),
+    spec: member(discovered, "spec"),
+    ...Object.fromEntries(sections),
+  });
+  const keys = interleaved(Object.keys(stored), Object.keys(discovered));
+  return withMembers(
+    {},
+    Object.fromEntries([...keys, ...Object.keys(result)].map((key) => [key, member(result, key)])),
+  );
+}
+
+/** Whether others may add items is the author's decision. Discovery makes it only for a document that had no list. */
+function exclusiveOf(stored: DataMap, discovered: DataMap): Field {
+  return (
+    member(stored, "exclusive") ??
+    (dataKey(member(stored, "spec")).includes(":[") ? undefined : member(discovered, "exclusive"))
+  );
+}

@@ -1,0 +1,57 @@
+import { expect, test } from "vitest";
+import { writtenData } from "../../../../services/pull/data/document-data.ts";
+import { DocumentFile } from "../../../../services/pull/text/document-file.ts";
+import { editDocument } from "../../../../services/pull/text/edit-document.ts";
+
+test.each([
+  ["a value keeps its comment", "a: 1   # one\nb: 2\n", "a: 5   # one\nb: 2\n"],
+  ["a string keeps its quotes", "a: 'x'\nb: \"u\"\nc: z\n", "a: 'it''s'\nb: \"w\"\nc: v\n"],
+  [
+    "a new field follows its neighbour",
+    "s:\n    a: 1 # one\n    # three\n    c: 3\n",
+    "s:\n    a: 1 # one\n    b: 2\n    # three\n    c: 3\n",
+  ],
+  ["a new first field of a list item", "l:\n- b: 1\n  c: 2\n", "l:\n- a: 0\n  b: 1\n  c: 2\n"],
+  ["the comment above a deleted field stays", "a: 1\n# why\nb: 2\nc: 3\n", "a: 1\n# why\nc: 3\n"],
+  ["the first and the last item go", "l:\n  - 1\n  - 2 # two\n  - 3\nz: 1\n", "l:\n  - 2 # two\nz: 1\n"],
+  [
+    "moved items take their comments",
+    "l:\n  - { name: a } # a\n  # b\n  - { name: b }\n",
+    "l:\n  # b\n  - { name: b }\n  - { name: a } # a\n",
+  ],
+  ["a flow list keeps its spacing", "l: [ 10,20 ]\n", "l: [ 10,20, 30 ]\n"],
+  ["a flow list on several lines", "l: [\n  1, # one\n  3\n]\n", "l: [\n  1, # one\n  2,\n  3\n]\n"],
+  ["a flow map loses a member", "m: { a: 1, b: 2, c: 3 }\n", "m: { a: 1, c: 3 }\n"],
+  ["a list becomes empty", "l:\n  - 1\nz: 1\n", "l: []\nz: 1\n"],
+  ["a block of text", "t: |\n  one\n  two\nz: 1\n", "t: |\n  one\n\n  three\nz: 1\n"],
+  ["a field follows a block of text", "t: |\n  one\n", "t: |\n  one\nz: 1\n"],
+  ["numbers keep their spelling", "a: 0x8100\nb: 1\n", "a: 0x8100\nb: 18446744073709551615\n"],
+  ["Windows line ends", "a: 1\r\nc: 3\r\n", "a: 1\r\nb: 2\r\nc: 3\r\n"],
+  ["an alias is replaced", "a: &x 1\nb: *x\n", "a: &x 1\nb: 2\n"],
+  ["a merge key stays", "a: &x { p: 1, q: 1 }\nb:\n  <<: *x\n", "a: &x { p: 1, q: 1 }\nb:\n  q: 2\n  <<: *x\n"],
+])("%s", (_, before, after) => {
+  expect(editDocument(before, writtenData(after))).toBe(after);
+});
+
+test("a JSON file stays JSON", () => {
+  const after = '{\n  "a": "x",\n  "b": [1, { "c": "y" }]\n}\n';
+  expect(editDocument('{\n  "a": "w"\n}\n', writtenData(after), true)).toBe(after);
+});
+
+test("a value that an alias shares is not edited", () => {
+  expect(editDocument("a: &x 1\nb: *x\n", { a: 2, b: 1 })).toBeUndefined();
+});
+
+test("a deleted document takes its own comment, and leaves the file's header and a heading", () => {
+  const file = new DocumentFile("f.yaml", "# header\na: 1\n---\n# ===== Tenant red =====\n# about b\nb: 1\n---\nc: 1");
+  file.delete(2);
+  file.delete(6);
+  file.addAfter(8, "d: 1\n");
+  expect(file.text()).toBe("# header\n# ===== Tenant red =====\nc: 1\n---\nd: 1\n");
+});
+
+test("a file without documents is deleted", () => {
+  const file = new DocumentFile("f.yaml", "---\n# about a\na: 1\n");
+  file.delete(3);
+  expect(file.text()).toBeUndefined();
+});

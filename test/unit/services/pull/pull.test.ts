@@ -1,0 +1,81 @@
+/** The pull of documents that a person wrote, on IOS and Junos. */
+import { expect, test } from "vitest";
+import { pullInMemory } from "../../../support/pull/pull-in-memory.ts";
+import { ciSet } from "../../../support/resources/ci-sets.ts";
+import { ResourceLab } from "../../../support/resources/lab.ts";
+import { compileSet } from "../../../support/resources/module-set.ts";
+import { cliLab } from "../../../support/resources/cli-lab.ts";
+import { changesOf } from "../../../support/resources/edits/trial.ts";
+
+const FILTER = `kind: ACL
+name: filter
+targets: [r1]
+spec:
+  name: MGMT
+  entries:
+    # the jump host
+    - { action: permit, protocol: tcp, source: 192.0.2.1/32 }
+    - { action: permit, protocol: udp, source: 192.0.2.2/32 }   # monitoring
+`;
+
+const TIME = `kind: NTP
+name: time
+targets: [r1]
+spec:
+  servers:
+    - address: 192.0.2.9   # first
+    - address: 192.0.2.1
+`;
+
+const HOST =
+  "kind: Native\nname: host\ntargets: [r1]\nspec:\n  subtrees:\n    - { path: /hostname, value: old } # label\n";
+const VLAN = "kind: VLAN\nname: desks\ntargets: [r1]\nspec: { id: 10, name: desks }\n";
+
+/** Puts the file, edits the device's text, and pulls. */
+async function pulled(text: string, edit: (config: string) => string): Promise<string | undefined> {
+  const { lab, model, text: config } = await cliLab("ios", "!\n");
+  await lab.put(text);
+  const running = lab.fork();
+  running.load(model.read(edit(config())));
+  return pullAfter(lab, running, text);
+}
+
+async function pullAfter(lab: ResourceLab, running: ResourceLab, text: string): Promise<string | undefined> {
+  lab.acceptOverrides(running);
+  const files = [{ name: "all.yaml", text }];
+  const { notes, after } = await pullInMemory(lab, files, files);
+  expect(notes).toEqual([]);
+  const drifted = lab.fork();
+  lab.prune = true;
+  await lab.put(after.map((each) => each.text).join("---\n"));
+  expect(changesOf(drifted, lab)).toEqual([]);
+  expect((await pullInMemory(lab, after, after)).files).toEqual([]);
+  return after[0]?.text;
+}
+
+test("a filter without sequence numbers changes in one line", async () => {
+  const lab = new ResourceLab(await compileSet(ciSet("junos")));
+  await lab.put(FILTER);
+  const changed = FILTER.replace("192.0.2.2", "192.0.2.3");
+  const running = new ResourceLab(lab.tree().schema);
+  await running.put(changed);
+  expect(await pullAfter(lab, running, FILTER)).toBe(changed);
+});
+
+test("a list keeps its order and its comments", async () => {
+  const text = await pulled(TIME, (config) => `ntp server 192.0.2.5\n${config}`);
+  expect(text!.replace(/.*192\.0\.2\.5.*\n/u, "")).toBe(TIME);
+  expect(text).toContain("192.0.2.5");
+});
+
+test("a new object follows its sibling, and a deleted one loses its document", async () => {
+  const text = await pulled(
+    `${VLAN}---\n${TIME}---\n${HOST}`,
+    (config) => `vlan 20\n name voice\n${config.replace(/^ntp.*\n/gmu, "")}`,
+  );
+  expect(text!.match(/^name: .*/gmu)).toEqual(["name: desks", "name: vlan-20-r1", "name: host"]);
+});
+
+test("a Native document gets the value that it shows", async () => {
+  expect(await pulled(HOST, (config) => config.replace("old", "new"))).toBe(HOST.replace("old", "new"));
+});
