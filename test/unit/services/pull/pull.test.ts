@@ -79,3 +79,13 @@ test("a new object follows its sibling, and a deleted one loses its document", a
 test("a Native document gets the value that it shows", async () => {
   expect(await pulled(HOST, (config) => config.replace("old", "new"))).toBe(HOST.replace("old", "new"));
 });
+
+test("a field that only a rebuild needs is pulled too", async () => {
+  const lab = new ResourceLab(await compileSet(ciSet("srlinux")));
+  const text = `kind: VRF\nname: red\ntargets: [r1]\nspec: { name: red }\n---
+kind: Interface\nname: port\ntargets: [r1]\nspec: { name: ethernet-1/1, ipv4: [10.0.0.1/24] }\n`;
+  await lab.put(text);
+  const running = lab.fork();
+  await running.put(text.replace("ipv4:", "vrf: red, ipv4:"));
+  expect(await pullAfter(lab, running, text)).toContain("vrf: red");
+});
