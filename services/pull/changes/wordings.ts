@@ -48,8 +48,16 @@ export async function closestDocument(written: DataMap, wanted: DataMap, context
   const hasSameOutput = await sameOutputTest(wanted, context.target, context);
   let trials = 0;
   const fits = async (document: Field): Promise<boolean> =>
-    isMap(document) && ++trials <= MAX_TRIALS && (await hasSameOutput(document));
+    isMap(document) &&
+    (statesVrf(document) || !statesVrf(wanted)) &&
+    ++trials <= MAX_TRIALS &&
+    (await hasSameOutput(document));
   return (await closestWording(written, wanted, fits)) as DataMap;
+}
+
+/** Without `vrf`, an interface stays in the VRF that it is in, so no compilation on this device shows that it is missing. */
+function statesVrf(document: DataMap): boolean {
+  return member(member(document, "spec"), "vrf") !== undefined;
 }
 
 /** The stored document keeps its name, targets and settings, and its sections for other families. */
