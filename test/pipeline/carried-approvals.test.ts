@@ -85,9 +85,7 @@ test("an unrelated change moves the approval to a new plan with the same window,
 
   expect((await lab.apply("set", "b", MTU, "1400")).text).toContain(`plan ${second.plan} is scheduled`);
   const third = await successor(second, "waiting");
-  expect(await spoiled(third)).toMatch(
-    /no longer apply: b: .*eth0 mtu: approved nothing -> 9000, now 1400 -> 9000$/u,
-  );
+  expect(await spoiled(third)).toMatch(/no longer apply: b: .*eth0 mtu: approved nothing -> 9000, now 1400 -> 9000$/u);
   expect(await site.refusal(approve(third))).toMatchObject({ code: "held-change" });
   expect(mtuOn(devices[0])).toBe("1400");
 });
