@@ -57,3 +57,8 @@ function isSealed(value: PlainJson): value is { readonly keyId: string; readonly
   if (typeof value !== "object" || value === null || !("keyId" in value) || !("hmac" in value)) return false;
   return typeof value.keyId === "string" && typeof value.hmac === "string";
 }
+
+/** Rounded down, so that 100% means all. */
+export function percentage(part: number, whole: number): string {
+  return whole === 0 ? "-" : `${String(Math.floor((1000 * part) / whole) / 10)}%`;
+}

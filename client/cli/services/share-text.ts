@@ -2,7 +2,7 @@
 import { grouped } from "../../../model/grouped.ts";
 import { schemaPathOf } from "../../../model/path.ts";
 import type { TextLine } from "../../../plan/review/review-text.ts";
-import { counted } from "../../../plan/text/value-text.ts";
+import { counted, percentage } from "../../../plan/text/value-text.ts";
 import { namesOf } from "../../../services/compile/device-results.ts";
 import { REST_REASONS, type RestNode, type RestReason, type Share } from "../../../services/discovery/findings.ts";
 import { withoutModules } from "../../../services/discovery/omitted-comment.ts";
@@ -52,11 +52,6 @@ function tableLines(shares: readonly DeviceShare[]): TextLine[] {
     row(device, values, inFiles, owned, values - inFiles - owned, percentage(inFiles + owned, values)),
   );
   return section(row("DEVICE", "VALUES", "IN FILES", "OWNED", "REST", "SHARE"), rows);
-}
-
-/** Rounded down, so that 100% means all. */
-export function percentage(part: number, whole: number): string {
-  return whole === 0 ? "-" : `${String(Math.floor((1000 * part) / whole) / 10)}%`;
 }
 
 /** One line for each schema node, so that the output does not grow with a list or with the fleet. */

@@ -2,8 +2,7 @@ import { NO_FORGE, changedServiceText, originStateText } from "../../../plan/tex
 import type { OriginShare, OriginStatus, UnappliedCommit } from "../../../contract/api/system/origins.ts";
 import { type CommitLink, shortCommit } from "../../../contract/commit.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
-import { counted } from "../../../plan/text/value-text.ts";
-import { percentage } from "../services/share-text.ts";
+import { counted, percentage } from "../../../plan/text/value-text.ts";
 import { linesText } from "../output/terminal-text.ts";
 import { timeText } from "../output/value-text.ts";
 

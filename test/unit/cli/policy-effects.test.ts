@@ -41,7 +41,9 @@ const MORE_NETS = `${CONFIG}ip prefix-list NETS seq 9 permit any`;
 
 const planned = (goal) => valueOf(frr.plan(CONFIG, goal));
 const refreshes = (lines) => lines.flatMap((line) => /^do clear bgp (.*)/u.exec(line)?.[1] ?? []);
-const warnings = (before, after) => effectMessages(frr.profile, frr.read(before), frr.read(after));
+/** Those about references. The routing kinds also say which filters and peers change. */
+const warnings = (before, after) =>
+  effectMessages(frr.profile, frr.read(before), frr.read(after)).filter((each) => each.includes(" used by "));
 
 test("a changed list names its users through maps, calls and groups", () => {
   expect(planned(MORE_NETS).affected).toEqual([
@@ -87,7 +89,7 @@ test("a reference to a missing map is reported only when it is new", () => {
 });
 
 test.each(["route-map OWN", "ip prefix-list NETS", "ipv6 prefix-list NETS"])(
-  "removing %s while it is in use gives one warning",
+  "removing %s while it is in use names its users once",
   (name) => {
     const goal = CONFIG.replace(new RegExp(`^${name} .*\n`, "mu"), "");
     expect(warnings(CONFIG, goal)).toEqual([expect.stringContaining(`${name} is removed, but is still used by "`)]);
