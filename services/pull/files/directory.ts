@@ -83,8 +83,10 @@ export class Directory {
   addAfter(sibling: ServiceDocument, name: string, text: string): void {
     const file = this.#fileOf(sibling);
     const [, folder = "", stem] = /^(.*\/)?(.*)\.\w+$/su.exec(file.path) ?? [];
-    if (file.isJson || (stem === sibling.name && this.#isAlone(sibling)))
-      return this.addTo(`${folder}${name}.yaml`, name, text);
+    if (file.isJson || (stem === sibling.name && this.#isAlone(sibling))) {
+      this.addTo(`${folder}${name}.yaml`, name, text);
+      return;
+    }
     file.addAfter(sibling.position.line, text);
     this.#record(file, name, "added");
   }

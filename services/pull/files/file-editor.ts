@@ -60,13 +60,10 @@ export class FileEditor {
     const isEdited = this.#sources.edited.has(id);
     const desired = change === undefined ? dataIn(newer?.stored) : change.document;
     const base = newer === undefined ? change?.stored : (dataIn(newer.base) ?? (isEdited ? undefined : file));
-    if (newer !== undefined && hasNewLiteral(desired, file, newer.hidden))
-      return this.#note(
-        "differs",
-        id,
-        written,
-        "its stored document has a secret in clear text. Put it with a secretRef",
-      );
+    if (newer !== undefined && hasNewLiteral(desired, file, newer.hidden)) {
+      this.#note("differs", id, written, "its stored document has a secret in clear text. Put it with a secretRef");
+      return;
+    }
     for (const split of change?.splits ?? []) await this.#addSplit(split, { base, isEdited }, written);
     if (desired === undefined) this.#delete(id, written);
     else if (written !== undefined) this.#merge(written, { base, file, desired }, isEdited);
@@ -110,13 +107,15 @@ export class FileEditor {
     }
     if (devices.length === 0) return;
     const name = textMember(split, "name");
-    if (shared?.kind !== "service" || !devices.every((device) => this.#targets(shared, device)))
-      return this.#note(
+    if (shared?.kind !== "service" || !devices.every((device) => this.#targets(shared, device))) {
+      this.#note(
         "conflict",
         `service ${textMember(base, "name")}`,
         shared,
         `the files no longer have it on ${devices.join(", ")}, but it has changed there`,
       );
+      return;
+    }
     const desired = { ...split, targets: devices };
     const file = withPlaceOf(desired, this.#directory.dataOf(shared));
     const data = mergeData({ base: withPlaceOf(desired, base), file, desired }, (conflict) =>
@@ -148,8 +147,10 @@ export class FileEditor {
     const wanted = withMembers(file, Object.fromEntries(content));
     const desired = await closestDocument(file, wanted, { ...this.#sources, target });
     if (isSameData(desired, file)) return;
-    if (isSameData(member(file, "targets"), [target.device]))
-      return this.#merge(document, { base: {}, file, desired }, true);
+    if (isSameData(member(file, "targets"), [target.device])) {
+      this.#merge(document, { base: {}, file, desired }, true);
+      return;
+    }
     const message = `it is not yet applied to ${target.device}, which has the object with other settings`;
     this.#note("conflict", documentId(document), document, message);
   }
