@@ -9,7 +9,7 @@ import { LocalRuns } from "../../intent/local-runs.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
 import { badRequest, conflict } from "../../base/request-error.ts";
 import { pruneUnneeded } from "./prune-history.ts";
-import { readPastTime } from "../../base/read-instant.ts";
+import { readTime } from "../../base/read-instant.ts";
 
 type Report = PruneView | BackupView;
 
@@ -24,7 +24,8 @@ export class MaintenanceRuns {
   }
 
   prune({ mode, key, ...request }: PruneRequest, actor: string): StartedRun {
-    const before = new Date(readPastTime(request.before, this.#context.timeZone, Date.now()));
+    const now = Date.now();
+    const before = new Date(readTime(request.before, { zone: this.#context.timeZone, now, near: { before: now } }));
     return this.#runs.track(pruneUnneeded(this.#context, { before, actor, key }, mode));
   }
 
