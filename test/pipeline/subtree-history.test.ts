@@ -27,6 +27,7 @@ test("a port's history has the changes of its lines, also of deleted ones, and o
     "interface GigabitEthernet0/1 present",
     "interface GigabitEthernet0/1 description old",
   ]);
+  expect(JSON.parse(await cli.ok("history sw1 interface GigabitEthernet0/1 --json"))).toHaveLength(1);
   expect(await cli.ok("history sw1 interface GigabitEthernet0/1 description")).not.toContain("PATH");
 });
 

@@ -120,7 +120,7 @@ export function addRead(program: Command, cli: CliRun): void {
       }
       const lines = await session.api.call("GET /v1/devices/:device/history", {
         params: { device },
-        query: { path, subtree: "true" },
+        query: { path, ...(options.json !== true && { subtree: "true" }) },
       });
       session.result(lines, () => historyTable(lines, path));
       return ExitCode.ok;
