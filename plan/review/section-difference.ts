@@ -4,6 +4,7 @@ import type { PlanSection } from "../documents/plan-document.ts";
 import { withoutRevisions } from "../procedure/without-revisions.ts";
 import { clipped, namesText, valueText } from "../text/value-text.ts";
 import { pathWords } from "./path-words.ts";
+import { holdsSecret, publicLine, publicPath } from "./title-values.ts";
 
 const SHOWN = 2;
 const VALUE_WIDTH = 100;
@@ -17,8 +18,8 @@ const PARTS: readonly (readonly [string, (section: PlanSection) => unknown])[] =
 ];
 
 /**
- * Such as `interfaces interface eth0 mtu: approved 1500 -> 9000, now 1400 -> 9000`. It quotes only text that the two
- * reviews show. Undefined if it finds nothing to name.
+ * Such as `interfaces interface eth0 mtu: approved 1500 -> 9000, now 1400 -> 9000`. Like a title, it omits what looks
+ * like a secret. Undefined if it finds nothing to name.
  */
 export function sectionDifference(approved: PlanSection, now: PlanSection): string | undefined {
   const found = [operationDifferences, effectDifferences, partDifferences].map((compare) => compare(approved, now));
@@ -39,8 +40,8 @@ function operationDifferences(approved: PlanSection, now: PlanSection): readonly
 }
 
 function placeText({ path, lines }: OperationDocument): string {
-  if (lines === undefined) return pathWords(path);
-  return lines.context.map((line) => line.trim()).join(" > ") || "global configuration";
+  if (lines === undefined) return pathWords(publicPath(path));
+  return lines.context.map((line) => publicLine(line.trim())).join(" > ") || "global configuration";
 }
 
 function changeText(operation: OperationDocument | undefined): string {
@@ -51,10 +52,12 @@ function changeText(operation: OperationDocument | undefined): string {
 }
 
 function sideText(operation: Exclude<OperationDocument, { op: "move" }>, side: "before" | "after"): string {
-  const lines = operation.lines?.[side].map((line) => line.trim());
+  const lines = operation.lines?.[side].map((line) => publicLine(line.trim()));
   if (lines !== undefined) return valueText(lines.join("; ") || undefined);
-  if (side === "before") return valueText(operation.op === "create" ? undefined : operation.before);
-  return valueText(operation.op === "delete" ? undefined : operation.after);
+  const before = operation.op === "create" ? undefined : operation.before;
+  const after = operation.op === "delete" ? undefined : operation.after;
+  const value = side === "before" ? before : after;
+  return holdsSecret(operation.path, value) ? "a secret" : valueText(value);
 }
 
 function effectDifferences(approved: PlanSection, now: PlanSection): readonly string[] {

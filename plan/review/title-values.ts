@@ -16,15 +16,23 @@ function looksSecret(steps: readonly string[]): boolean {
 /** Undefined for a secret, and for an entry, which its path names. */
 export function leafValue(path: string, value: PlainJson | undefined): string | undefined {
   if (value === undefined || typeof value === "object" || path.endsWith("]")) return undefined;
+  return holdsSecret(path, value) ? undefined : valueText(value);
+}
+
+/** Whether the value of the node at this path has something that looks like a secret in clear text. */
+export function holdsSecret(path: string, value: PlainJson | undefined): boolean {
   const steps = walkPath(path, looksSecret).map(({ name }) => name);
-  return secretsIn(value, steps, looksSecret).length > 0 ? undefined : valueText(value);
+  return secretsIn(value, steps, looksSecret).length > 0;
 }
 
 /** Without the keys that are secrets. */
 export function publicPath(path: string): string {
-  const segments = walkPath(path, looksSecret).map(({ name, segment, secrets }) =>
-    secrets.length > 0 || FINGERPRINT.test(segment) ? name : segment,
-  );
+  const walked = walkPath(path, looksSecret);
+  const names = walked.map(({ name }) => name);
+  const segments = walked.map(({ name, segment, secrets }, index) => {
+    const isSecret = secrets.length > 0 || looksSecret(names.slice(0, index + 1)) || FINGERPRINT.test(segment);
+    return isSecret ? name : segment;
+  });
   return `/${segments.join("/")}`;
 }
 

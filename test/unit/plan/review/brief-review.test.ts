@@ -115,6 +115,7 @@ test.each([
   [leaf(1, "password"), "word", "set ports port e1 password"],
   [leaf(1, "key"), { secret: "k:abababababab" }, "set ports port e1 key"],
   ["/net:snmp/community[name='word']/access", "ro", 'set snmp community access "ro"'],
+  ["/net:snmp/community[index='word']/access", "ro", 'set snmp community access "ro"'],
 ])("the title of an edit of %s has its value, unless that may be a secret", (path, after, title) => {
   expect(editTitle([change("s", { path, after })])).toBe(title);
 });

@@ -30,6 +30,12 @@ test.each([
     "system key: approved no change, now secret k1:0123456789ab -> nothing",
   ],
   [
+    "no value that looks like a secret",
+    withOperations(replace("password", "old-word", "new-word")),
+    withOperations({ op: "delete", path: "/m:system/login", before: { password: "old-word" } }),
+    "system password: approved a secret -> a secret, now no change; system login: approved no change, now a secret -> nothing",
+  ],
+  [
     "the first of many operations",
     withOperations(...["a", "b", "c", "d"].map((leaf) => replace(leaf, 1, 2))),
     withOperations(),
