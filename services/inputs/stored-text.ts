@@ -1,5 +1,5 @@
 /** Writes stored documents as YAML that means the same when it is put again. */
-import { isSelector } from "../../model/device-selector.ts";
+import { isSelector, namesIn } from "../../model/device-selector.ts";
 import { KINDS } from "../../resources/families.ts";
 import type { ServiceState } from "../desired-state.ts";
 import { Verbatim, entriesOf, fieldText, isCollection } from "../discovery/document-text.ts";
@@ -89,9 +89,11 @@ export function presentTargets(
   service: Pick<Service, "targets">,
   inventory: Inventory,
 ): readonly string[] {
-  const present = written.flatMap((target) =>
-    isSelector(target) ? target : inventory.resolve(target, service.targets).map(({ name }) => name),
-  );
+  const present = written
+    .flatMap(namesIn)
+    .flatMap((target) =>
+      isSelector(target) ? target : inventory.resolve(target, service.targets).map(({ name }) => name),
+    );
   return present.length === 0 ? written : [...new Set(present)];
 }
 

@@ -47,3 +47,10 @@ test("a freeze of a list ends by the same names in any order", async () => {
   await cli.apply("freeze sw3,sw1 --end");
   expect(await cli.ok("freeze")).not.toContain("audit");
 });
+
+test("a listed target keeps its resource after a rename", async () => {
+  await added("old1", "vlan 10");
+  await cli.apply("service put @", "kind: VLAN\nname: lab\ntargets: ['old1,sw2']\nspec: { id: 130 }");
+  await cli.ok("device rename old1 new1");
+  expect(await cli.ok("service export lab")).toContain("new1");
+});

@@ -4,7 +4,7 @@ import { type PositionedValue, positionAt } from "../../../codec/yaml/read-yaml.
 import { type Result, allOk, failure, ok, sourceError } from "../../../model/diagnostic.ts";
 import { emptyDefinition } from "../../resources/resource-documents.ts";
 import type { DefinitionDocument } from "../document-types.ts";
-import { deviceList, splitSelectors } from "../targets.ts";
+import { deviceList, readTargets, splitSelectors } from "../targets.ts";
 import type { calendarSchema } from "./calendar-schema.ts";
 import { CALENDAR_PREFIX, type Calendar, type Freeze } from "./calendar-types.ts";
 import { instantOf, isZone, readLocalTime } from "./local-time.ts";
@@ -31,7 +31,7 @@ export function calendarDefinition(value: PositionedValue, data: CalendarData): 
   const windows = allOk((data.windows ?? []).map((each, index) => readWindow(each, refuseIn("windows", index))));
   const freezes = allOk((data.freezes ?? []).map((each, index) => readFreeze(each, zone, refuseIn("freezes", index))));
   const errors = [
-    ...splitSelectors(devices.map((each, index) => ({ name: each, position: positionOf(["devices", index]) }))),
+    ...splitSelectors(Array.isArray(data.devices) ? readTargets(value, data.devices, "devices") : []),
     ...[windows, freezes].flatMap((each) => (each.kind === "error" ? each.diagnostics : [])),
   ];
   if (errors.length > 0 || windows.kind === "error" || freezes.kind === "error") return failure(errors);

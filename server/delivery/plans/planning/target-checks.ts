@@ -6,7 +6,7 @@ import type { PlanOptions } from "../../../../contract/workflows.ts";
 import { sharedDocument } from "../../../../graph/documents/shared-documents.ts";
 import type { DeviceRecord } from "../../../../graph/journal/device-record.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
-import { checkSelectorCost, isSelector, selectDevices } from "../../../../model/device-selector.ts";
+import { checkSelectorCost, isSelector, namesIn, selectDevices } from "../../../../model/device-selector.ts";
 import type { DesiredDevice, RevisionBody, ServiceState } from "../../../../services/desired-state.ts";
 import {
   type CheckOptions,
@@ -122,7 +122,7 @@ async function refuseUnknownDevices(
   { store, read }: ServerContext,
   { options, sections, unreachable, proposal }: StorePlanRequest,
 ): Promise<void> {
-  const named = [...new Set(options.checks?.flatMap(({ devices = [] }) => devices))];
+  const named = [...new Set(options.checks?.flatMap(({ devices = [] }) => devices.flatMap(namesIn)))];
   if (named.length === 0) return;
   const document = proposal === undefined ? undefined : await sharedDocument<ProposalDocument>(read, proposal);
   const ids = new Set([...sections, ...unreachable].map(({ device }) => device).concat(document?.skippedDevices ?? []));

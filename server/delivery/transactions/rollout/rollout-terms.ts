@@ -3,6 +3,7 @@ import { FailureType } from "../../../../contract/failure.ts";
 import { readHeader } from "../../../base/stored/plan-document.ts";
 import { appliedDevices } from "../../../base/stored/stored-plan.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
+import { namesIn } from "../../../../model/device-selector.ts";
 import type { PlanHeader } from "../../../../plan/documents/plan-document.ts";
 import { matchingDevices, planRollout } from "../../../../plan/rollout/plan-rollout.ts";
 import type { Rollout } from "../../../../plan/rollout/rollout.ts";
@@ -61,7 +62,7 @@ export async function refuseIdleCanary(store: GraphStore, request: StorePlanRequ
   if (typeof rollout?.canary !== "object" || written.size === 0) return;
   const devices = await store.devices();
   const applied = follows?.kind === "refresh" ? await appliedEarlier(store, follows.plan) : new Set<string>();
-  for (const word of rollout.canary) {
+  for (const word of rollout.canary.flatMap(namesIn)) {
     const ids = matchingDevices(word, devices).map(({ id }) => id);
     if (ids.some((id) => written.has(id) || applied.has(id))) continue;
     const unread = unreachable.find(({ device }) => ids.includes(device));

@@ -165,6 +165,7 @@ test.for([
   ["zone: Europe/Berlin", 'zone: "+01:00"', 4, "unknown time zone"],
   ["[role=core]", '["role=(core"]', 3, "invalid selector"],
   ["[role=core]", "[role=core,site=ams]", 3, "YAML splits"],
+  ["[role=core]", '["r1,r2", role=core,site=ams]', 3, "YAML splits"],
   ["22:00", "24:00", 5, "00:00"],
   ["[sat]", "[saturday]", 5, "sat"],
   ["4h", "8d", 5, "invalid length"],
