@@ -10,7 +10,7 @@ import type { ConfigView, ResourceItem } from "../../../resources/mapping/mappin
 import { isSameSpec } from "../../../resources/mapping/whole-objects.ts";
 import type { Yield } from "../../compile/yield.ts";
 import { commitFailures } from "../native/commit-failures.ts";
-import type { MappedObject, MappedSetting } from "../native/map-settings.ts";
+import { type MappedObject, type MappedSetting, mapSetting } from "../native/map-settings.ts";
 import type { PlacedSetting } from "../native/native-template.ts";
 import { readAlone } from "../native/read-alone.ts";
 import { fieldError } from "../resource-spec.ts";
@@ -23,15 +23,23 @@ export function withEditedValues(
   object: MappedObject,
 ): MappedResource {
   if (mapped.presentNodes === undefined) return mapped;
-  const previous = mapped.edit?.predecessors.flatMap((each) => each.use ?? []) ?? [];
+  const earlier = earlierValues(mapped, object);
   let result = mapped;
   for (const { setting, items } of use) {
-    const earlier = previous.filter(({ family, path }) => family === setting.family && path === setting.path);
-    if (earlier.some(({ value }) => isSameSpec(value, setting.value))) continue;
-    for (const leaf of items.filter((item) => keepsOtherValue(item, mapped, object.config.desired)))
-      result = earlier.length === 0 ? withWarning(result, leaf) : withValue(result, leaf, setting, object);
+    const edited = items.filter(({ text, value }) => value !== undefined && earlier.get(text) !== pathText(value));
+    for (const leaf of edited.filter((item) => keepsOtherValue(item, mapped, object.config.desired)))
+      result = earlier.has(leaf.text) ? withValue(result, leaf, setting, object) : withWarning(result, leaf);
   }
   return result;
+}
+
+/** By path, the leaves under `use` in the previous document. One setting may have several. */
+function earlierValues({ edit }: MappedResource, object: MappedObject): ReadonlyMap<string, string> {
+  const settings = edit?.predecessors.flatMap((each) => each.use ?? []) ?? [];
+  const items = settings
+    .filter(({ family }) => family === object.family.name)
+    .flatMap((setting) => mapSetting(setting, object.entry, object).items);
+  return new Map(items.flatMap(({ text, value }) => (value === undefined ? [] : [[text, pathText(value)] as const])));
 }
 
 /** The device has the leaf with another value, which the put neither changes nor deletes. */

@@ -70,10 +70,10 @@ export function inNotation(map: Mapper, views: Views, target: CompileTarget): Ma
   const isNew = mapped.summary.origin === "created" || wasSpare;
   const all = { entry, use: use.flatMap(({ items }) => items), omit: omit.flatMap(({ items }) => items) };
   const nodes = isNew ? all : inNewEntries(all, yields, views);
-  if (nodes === undefined) return withEditedValues(mapped, use, object);
+  if (nodes === undefined) return withEditedValues(mapped, use, { ...object, entry });
   const noted = withUsedNodes(map, { mapped, object, spec: alone?.spec }, nodes);
   const summary = { ...noted.mapped.summary, ...(wasSpare && { wasSpare }) };
-  return withEditedValues({ ...withOmissions(noted, object, nodes), entry, summary }, use, object);
+  return withEditedValues({ ...withOmissions(noted, object, nodes), entry, summary }, use, { ...object, entry });
 }
 
 function isComplete({ errors, preconditions }: MappedResource): boolean {

@@ -197,6 +197,20 @@ test.for(["created", "adopted"])(
   },
 );
 
+test("an edit of one leaf of a setting leaves the device's value of the other", async () => {
+  const withTimers = (interval: number, multiplier: number) =>
+    noted("BGPGroup", bfdGroup, { use: { "bfd-liveness-detection": { "minimum-interval": interval, multiplier } } });
+  const native = { junos: { "bfd-liveness-detection": { "minimum-interval": 300, multiplier: 5 } } };
+  const router = await importedLab("junos", [["BGP", { asn: 65001 }]]);
+  const lab = await after(router, resource("BGPGroup", "subject", bfdGroup, { native }));
+  lab.forgetServices();
+  await lab.put([withTimers(300, 4)]);
+  lab.repair = false;
+  await lab.put([withTimers(500, 4)]);
+  expect(valuesIn(lab, "minimum-interval")).toEqual(["minimum-interval 500"]);
+  expect(valuesIn(lab, "multiplier")).toEqual(["multiplier 5"]);
+});
+
 test("an edit of a value that follows a field is refused", async () => {
   const spec = { ...vrf, importTarget: "65001:1", exportTarget: "65001:1" };
   const lab = await after(empty, noted("VRF", spec, oneTarget));
