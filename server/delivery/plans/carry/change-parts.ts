@@ -150,7 +150,8 @@ export async function readPart(
   writes: DeviceWrites | undefined,
 ): Promise<DevicePart> {
   const derived = ["goalBefore", "goalAfter", "observation", "expectedState", "profile", "deletedPrefixes"] as const;
-  const change = { ...without(section, derived), state: section.state && withoutCountsOnly(section.state) };
+  const state = section.state && withoutCountsOnly(section.state);
+  const change = { ...without(section, derived), state, effects: computedEffects(section) };
   const findings = section.findings.filter(concernsChange).map(withoutCause);
   return {
     name: section.name,
@@ -159,6 +160,12 @@ export async function readPart(
     isPredicted: followsWrites(await schemaOf(section.moduleSet), section, writes),
     risks: risksOf(section),
   };
+}
+
+/** Which effects Tenure cannot compute depends on its release, and not on the change. */
+function computedEffects({ effects = [] }: PlanSection): PlanSection["effects"] {
+  const computed = effects.filter(({ kind }) => kind !== "unknown");
+  return computed.length === 0 ? undefined : computed;
 }
 
 /** It describes the platform, and plans of format version 16 lack it. */

@@ -5,7 +5,7 @@ import { Caches } from "../../../../server/base/caches.ts";
 import { asNotices, storedNotices } from "../../../../server/base/stored/notices.ts";
 import { changeDigest } from "../../../../server/integrations/ci/change-digest.ts";
 import { jsonDigest } from "../../../../server/base/json-digest.ts";
-import { changeParts } from "../../../../server/delivery/plans/carry/change-parts.ts";
+import { changeParts, readPart } from "../../../../server/delivery/plans/carry/change-parts.ts";
 import { changeDifferences } from "../../../../server/delivery/plans/carry/compare-changes.ts";
 import { parseUnreadChanges } from "../../../../server/base/stored/notices/released-notices.ts";
 import { changesShownFor, firstChanges, unreadNotices } from "../../../../server/base/stored/notices/unread-changes.ts";
@@ -131,4 +131,14 @@ describe("the changes shown for an unread device", () => {
     const notices = unreadNotices(many, new Map([["d1", "r1"]]));
     expect([notices.length, notices[0]]).toEqual([501, "r1, in desired state: create vlan 0."]);
   });
+});
+
+test("a note that effects are not computed is no part of the change", async () => {
+  const section = { name: "r2", operations: [], checks: [{ kind: "state" }], services: [], findings: [], impact: {} };
+  const digestWith = async (kind) => {
+    const effects = kind && [{ kind, message: "text", operations: [] }];
+    return (await readPart({ schemaOf: async () => undefined }, { ...section, effects }, undefined)).read;
+  };
+  expect(await digestWith("unknown")).toBe(await digestWith(undefined));
+  expect(await digestWith("VLAN")).not.toBe(await digestWith(undefined));
 });
