@@ -83,7 +83,7 @@ export function addRead(program: Command, cli: CliRun): void {
     },
   });
 
-  addCommand<VersionsOptions>(program, cli, {
+  addCommand<VersionsOptions & { readonly json?: true }>(program, cli, {
     usage: "history [device] [path]",
     join: (args) => joinPath(args),
     summary:
