@@ -54,6 +54,10 @@ jobs:
           status=0
           report=$(tenure pull network) || status=$?
           echo "$report"
+          # An argument and the description of a pull request have a limited size.
+          report=$(printf '%s\n' "$report" | awk '
+            (size += length($0) + 5) <= 30000
+            END { if (size > 30000) print "The rest of this report is in the log of the CI job." }')
           # With 3, some differences are left for a person. The others still get their pull request.
           if [ "$status" != 0 ] && [ "$status" != 3 ]; then exit "$status"; fi
           git add --all network
