@@ -62,7 +62,11 @@ export function addSystemRoutes(
   route(app, "GET /v1/health", () => serverHealth(context));
   route(app, "GET /v1/status", async ({ query }) => ({
     alerts: await currentAlerts(monitor),
-    ...(await serverStatus(context, query.selector, await origins.statusesWithShares())),
+    ...(await serverStatus(
+      context,
+      query.selector,
+      await (query.shares === "true" ? origins.statusesWithShares() : origins.statuses()),
+    )),
     upkeep: upkeep(),
   }));
   route(app, "POST /v1/store/accept-loss", ({ actor, body }) => losses.accept(actor, body.comment));

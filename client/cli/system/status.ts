@@ -22,7 +22,7 @@ export function addStatus(program: Command, cli: CliRun): void {
     summary: "Show open and failed plans, freezes, locks, device sync status, and where Git and the network differ.",
     examples: ["tenure status", "tenure status site=ams", "tenure status --json"],
     run: async ({ session, args }) => {
-      const status = await session.api.call("GET /v1/status", { query: { selector: args[0] } });
+      const status = await session.api.call("GET /v1/status", { query: { selector: args[0], shares: "true" } });
       session.result(status, () => statusText(status));
       return ExitCode.ok;
     },

@@ -70,7 +70,9 @@ export const originStatus = z
       })
       .optional()
       .describe("Absent without a forge. Then only commits that were put are known."),
-    share: originShare.optional().describe("How completely it states its devices. Absent without services."),
+    share: originShare
+      .optional()
+      .describe("How completely it states its devices. Only with `shares=true`, and if it has services."),
     unknown: strings.describe("Why the lists may be incomplete."),
   })
   .meta({ id: "OriginStatus" });

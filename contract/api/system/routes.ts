@@ -20,7 +20,14 @@ export const systemRoutes = {
   "GET /v1/status": {
     role: "viewer",
     summary: "Get open plans, locks and device sync status",
-    query: selectorQuery,
+    query: selectorQuery.extend({
+      shares: z
+        .enum(["true", "false"])
+        .optional()
+        .describe(
+          "Also count how completely each origin states its devices. That costs a put for each changed device.",
+        ),
+    }),
     reply: statusView,
   },
   "POST /v1/store/accept-loss": {

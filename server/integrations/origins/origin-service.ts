@@ -55,7 +55,7 @@ export class OriginService {
     return inGroups(origins, (known) => originStatus(this.#context, known, this.#readings.of(known)));
   }
 
-  /** For a person. The background tasks and the metrics count no shares. */
+  /** For `tenure status`. The console, the background tasks and the metrics count no shares. */
   async statusesWithShares(): Promise<readonly OriginStatus[]> {
     return this.#shares.addTo(await this.statuses());
   }

@@ -1,6 +1,6 @@
 /**
  * Counts how completely each origin states its devices, with the share of `tenure discover`. That costs a put for each
- * device, so it is done only when somebody asks for the status, and continues after the reply.
+ * device, so it is done only for a request that asks for the shares, and continues after the reply.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import type { OriginShare, OriginStatus } from "../../../contract/api/system/origins.ts";
@@ -12,13 +12,9 @@ import { isSubmitted } from "../../../services/documents/origins.ts";
 import { isDefect } from "../../base/defect.ts";
 import { originShare } from "../../intent/services/discovery.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
+import { type Countable, StampedCounts } from "./stamped-counts.ts";
 
-interface Counted extends Pick<OriginShare, "values" | "inFiles" | "lacking"> {
-  /** At which it was last found valid. */
-  readonly revision: number;
-  /** Changes with the device's nodes and services. */
-  readonly stamp: string;
-}
+type Counted = Pick<OriginShare, "values" | "inFiles" | "lacking">;
 
 interface Subject {
   readonly origin: string;
@@ -30,11 +26,13 @@ const PATIENCE_MS = 3000;
 export class OriginShares {
   readonly #context: RequestContext;
   /** By `keyOf`. */
-  readonly #counted = new Map<string, Counted>();
-  #counting: Promise<void> | undefined;
+  readonly #counts: StampedCounts<Counted>;
 
   constructor(context: RequestContext) {
     this.#context = context;
+    this.#counts = new StampedCounts(
+      async (revision) => !context.closing.aborted && (await context.store.currentRevision()) === revision,
+    );
   }
 
   async addTo(statuses: readonly OriginStatus[]): Promise<readonly OriginStatus[]> {
@@ -48,8 +46,8 @@ export class OriginShares {
       const ids = new Set(own.flatMap(({ targets }) => targets));
       return devices.flatMap((device) => (ids.has(device.id) ? { origin, device } : []));
     });
-    this.#counting ??= this.#count(subjects, services, revision).finally(() => (this.#counting = undefined));
-    await Promise.race([this.#counting, pause(PATIENCE_MS, undefined, { ref: false })]);
+    const countables = subjects.map((each) => this.#countable(each, services, revision));
+    await Promise.race([this.#counts.pass(countables, revision), pause(PATIENCE_MS, undefined, { ref: false })]);
     return statuses.map((status) => {
       const own = subjects.filter(({ origin }) => origin === status.origin);
       return own.length === 0 ? status : { ...status, share: this.#sum(own, revision) };
@@ -57,37 +55,32 @@ export class OriginShares {
   }
 
   async close(): Promise<void> {
-    await this.#counting;
+    await this.#counts.idle();
   }
 
-  /** A device that fails stays uncounted. */
-  async #count(subjects: readonly Subject[], services: readonly ServiceState[], revision: number): Promise<void> {
-    const { closing, logDefect } = this.#context;
-    for (const subject of subjects) {
-      if (closing.aborted) return;
-      await this.#countDevice(subject, services, revision).catch((cause: unknown) => {
-        if (isDefect(cause)) logDefect(new Error(`cannot count the share of ${subject.device.name}`, { cause }));
-      });
-    }
-  }
-
-  async #countDevice(subject: Subject, services: readonly ServiceState[], revision: number): Promise<void> {
+  #countable(subject: Subject, services: readonly ServiceState[], revision: number): Countable<Counted> {
     const { origin, device } = subject;
-    const last = this.#counted.get(keyOf(subject));
-    if (last?.revision === revision) return;
-    const desired = await this.#context.store.desiredDevice(device.id, { revision });
-    const stamp = desired === undefined ? "" : stampOf(desired, services);
-    if (last?.stamp === stamp) return void this.#counted.set(keyOf(subject), { ...last, revision });
-    const share = await originShare(this.#context, device, origin);
-    if (share === undefined || (await this.#context.store.currentRevision()) !== revision) return;
-    const { values, inFiles, rest } = share;
-    this.#counted.set(keyOf(subject), { revision, stamp, values, inFiles, lacking: lackingValues(rest) });
+    const { store, logDefect } = this.#context;
+    return {
+      key: keyOf(subject),
+      stamp: async () => {
+        const desired = await store.desiredDevice(device.id, { revision });
+        return desired === undefined ? "" : stampOf(desired, services);
+      },
+      count: async () => {
+        const share = await originShare(this.#context, device, origin);
+        return share && { values: share.values, inFiles: share.inFiles, lacking: lackingValues(share.rest) };
+      },
+      report: (cause) => {
+        if (isDefect(cause)) logDefect(new Error(`cannot count the share of ${device.name}`, { cause }));
+      },
+    };
   }
 
   #sum(subjects: readonly Subject[], revision: number): OriginShare {
     const counted = subjects.flatMap((subject) => {
-      const found = this.#counted.get(keyOf(subject));
-      return found?.revision === revision ? { ...found, name: subject.device.name } : [];
+      const found = this.#counts.get(keyOf(subject), revision);
+      return found === undefined ? [] : { ...found, name: subject.device.name };
     });
     const total = (field: "values" | "inFiles" | "lacking"): number =>
       counted.reduce((sum, each) => sum + each[field], 0);

@@ -65,6 +65,11 @@ export function pullFlow(gitea: () => Gitea): void {
 
     const status = async (): Promise<string> => (await cli.tenure("status")).out;
     expect(await status()).toMatch(/its services state [\d.]+% of 1 device(?!.*in no file)/u);
+    const { origins } = await site.api.call("GET /v1/status");
+    expect(
+      origins!.map(({ share }) => share),
+      "shares are counted only on request",
+    ).toEqual([undefined]);
     const paste = await cli.plan("load sw1 @", "interface GigabitEthernet1/0/5\n description printer\n");
     expect(await cli.ok(`plan show ${paste.plan}`)).toContain(
       "not in the files of night/network. After it is applied, run: tenure pull DIR",
