@@ -55,3 +55,27 @@ test("a file without documents is deleted", () => {
   file.delete(3);
   expect(file.text()).toBeUndefined();
 });
+
+test.each([
+  ["the first of two", "a: 1\n...\nb: 1\n", 1, "b: 1\n"],
+  ["the second of two", "a: 1\n...\nb: 1\n", 3, "a: 1\n"],
+  ["the first, with both markers", "---\na: 1\n...\n---\nb: 1\n...\n", 2, "---\nb: 1\n...\n"],
+  ["the last, with both markers", "---\na: 1\n...\n---\nb: 1\n...\n", 5, "---\na: 1\n...\n"],
+  ["one before a bare document", "a: 1\n---\nb: 1\n... # end\nc: 1\n", 3, "a: 1\n... # end\nc: 1\n"],
+  ["one with a directive", "a: 1\n...\n%YAML 1.2\n---\nb: 1\n", 5, "a: 1\n"],
+  ["one with Windows line ends", "a: 1\r\n...\r\nb: 1\r\n", 1, "b: 1\r\n"],
+  ["the only one", "%YAML 1.2\n---\na: 1\n...", 3, undefined],
+])("where `...` ends documents, a deletion takes only %s", (_, before, line, after) => {
+  const file = new DocumentFile("f.yaml", before);
+  expect(file.text()).toBe(before);
+  file.delete(line);
+  expect(file.text()).toBe(after);
+});
+
+test("a bare document after `...` is edited on its own, and stays apart from a new one", () => {
+  const file = new DocumentFile("f.yaml", "a: |\n  ...\n...\nb: 1\n");
+  expect(file.documentAt(4)).toBe("b: 1\n");
+  file.replace(4, "b: 2\n");
+  file.addAfter(1, "c: 1\n");
+  expect(file.text()).toBe("a: |\n  ...\n---\nc: 1\n...\nb: 2\n");
+});
