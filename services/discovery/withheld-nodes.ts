@@ -7,7 +7,7 @@ import { type InstancePath, formatInstancePath, listPathText, parentPathText } f
 import { stepOf } from "../../model/paths/path-text.ts";
 import type { DataSchemaNode, LeafSchema } from "../../model/schema.ts";
 import { managedRoots } from "../../plan/device/scope/managed-scope.ts";
-import { hasSecretName, hasSecretValue } from "../../plan/device/secrets/possible-secrets.ts";
+import { hasSecretName, hasSecretValue, isSecretName } from "../../plan/device/secrets/possible-secrets.ts";
 import { isStringOrBinary } from "../../plan/device/secrets/secret-rule.ts";
 import { withoutReserved, withoutVolatile } from "../../plan/device/without-nodes.ts";
 import type { SchemaFinder } from "./schema-finder.ts";
@@ -52,7 +52,7 @@ export function withheldFinder(target: DiscoveryTarget, schemaOf: SchemaFinder):
 }
 
 /** It has a secret that cannot be referred to, or a string that looks like a secret although no rule marks it. */
-function mayLeak(item: Item, node: DataSchemaNode | undefined, { isSecret }: DiscoveryTarget): boolean {
+export function mayLeak(item: Item, node: DataSchemaNode | undefined, { isSecret }: DiscoveryTarget): boolean {
   if (item.kind === "entry" && node?.kind === "list") {
     const isSecretKey = (key: LeafSchema): boolean =>
       isSecret(key) || (isStringOrBinary(key) && isNamedLikeSecret(key));
@@ -71,7 +71,12 @@ function isNamedLikeSecret(node: DataSchemaNode): boolean {
   return hasSecretName(node) || pattern.test(node.schemaPath.replaceAll(/[\w.-]+:/gu, ""));
 }
 
-function looksSecret(text: string): boolean {
+/** The same for the names on the way to a value whose schema is unknown. It also matches numbers and enumerations. */
+export function hasSecretNames(names: readonly string[], isKey = false): boolean {
+  return isSecretName(names) || (isKey ? COMMUNITY_KEY : GENERAL_SECRET_NAME).test(`/${names.join("/")}`);
+}
+
+export function looksSecret(text: string): boolean {
   return hasSecretValue(text) || URL_WITH_PASSWORD.test(text);
 }
 

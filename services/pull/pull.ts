@@ -9,6 +9,7 @@ import { verifyChanges } from "./changes/verify-changes.ts";
 import { dataKey, withMembers } from "./data/document-data.ts";
 import { Directory, type FileChange, type PullFiles } from "./files/directory.ts";
 import { type Difference, FileEditor } from "./files/file-editor.ts";
+import { withoutSecretWords } from "./public-text.ts";
 import { type PullNote, type PullSources, documentId } from "./pull-sources.ts";
 
 export interface Pulled {
@@ -44,9 +45,10 @@ export async function pull(files: PullFiles, sources: PullSources): Promise<Pull
     await editor.apply(difference);
   }
   const located = verified.notes.map((each) => ({ ...each, file: directory.find(each.subject)?.position.source }));
+  const notes = [...editor.notes, ...located, ...proposals.notes];
   return {
     files: [...directory.changes()].sort((a, b) => compareText(a.path, b.path)),
-    notes: [...editor.notes, ...located, ...proposals.notes],
+    notes: notes.map((each) => ({ ...each, message: withoutSecretWords(each.message) })),
     rests: proposals.rests,
   };
 }

@@ -256,6 +256,33 @@ test("load --into edits the files and no device, and a put then makes the change
   await net.tenure(2, "load", "g1", file, "--into", net.path, "--record");
 });
 
+test("load --into names a line that equals desired state but contradicts an edit of the files", async () => {
+  const net = await Network.adopted("l", ["l1"]);
+  const file = join(site.folder, "l.cfg");
+  const load = (code: number, text: string): ReturnType<Network["diffOf"]> => {
+    writeFileSync(file, text);
+    return net.diffOf(code, "load", "l1", file, "--into", net.path);
+  };
+  const edits = `interface ${PORT}\n switchport access vlan 40\n description printer\nvlan 81\n name voice\n`;
+  await net.write("old.yaml", { kind: "VLAN", name: "old-l1", targets: ["l1"], spec: { id: 83, name: "old" } });
+  await net.put("--origin", "net/l");
+  await net.delete("old.yaml");
+  await load(0, edits);
+  const contradictions = [
+    `interface ${PORT}\n switchport access vlan 99\n`,
+    `interface ${PORT}\n no description\nvlan 82\n name other\n`,
+    "no vlan 81\n",
+    "vlan 83\n name old\n",
+  ];
+  for (const text of contradictions) {
+    const { lines, output } = await load(1, text);
+    expect(lines, text).toEqual([]);
+    expect(output, text).toMatch(/conflict in service \S+-l1.*: the load contradicts an edit that is not applied yet/u);
+  }
+  expect(await load(0, edits)).toEqual({ lines: [], output: expect.stringMatching(/^No file needs an edit/u) });
+  expect((await load(0, "vlan 40\n name video\n")).lines.join()).toContain("video");
+});
+
 test("no secret reaches a file", async () => {
   const net = await Network.adopted("h", ["h1"]);
   const file = join(site.folder, "h.cfg");

@@ -3,6 +3,7 @@ import type { EditDocument, ProposalFinding, ShownDocument } from "../../../cont
 import { type Result, failure, mapOk, ok } from "../../../model/diagnostic.ts";
 import { byDevice } from "../../../services/compile/device-results.ts";
 import { type SecretKeeper, sealYields } from "../../../services/compile/secret-values.ts";
+import type { DesiredDevice, DesiredState } from "../../../services/desired-state.ts";
 import { compileEdit, editProblem } from "../../../services/edits/compile-edit.ts";
 import type { CompiledEdit, Edit } from "../../../services/edits/edit.ts";
 import type { EditTarget } from "../../../services/edits/file-yields.ts";
@@ -50,14 +51,17 @@ function withRefusals(edit: Edit, { mode, unmatchedLines }: ChangeRequest["chang
   return mode === "plan" ? { ...edit, refusesUnmatched: true } : edit;
 }
 
+/** `supposed` replaces devices of desired state, for a trial. The state then has no services. */
 export async function compileStoredEdit(
   context: ServerContext,
   digest: string,
   { actor, agent }: Pick<ProposalRequest, "actor" | "agent">,
+  supposed?: readonly DesiredDevice[],
 ): Promise<CompiledSubmission> {
   const document = await readFormat<EditDocument>(context.read, digest, "tenure-edit/1");
   const edit = JSON.parse(await context.store.documents.decrypt(document.edit)) as StoredEdit;
-  const state = await stateFor(await desiredNow(context.store), document.devices, []);
+  const present = await stateFor(await desiredNow(context.store), document.devices, []);
+  const state = supposed === undefined ? present : unownedState(present, supposed);
   const keeperOf = secretKeepers({ ...context, agent });
   const results = [];
   const notices: Notice[] = [];
@@ -95,6 +99,11 @@ export async function compileStoredEdit(
       ...(notices.length > 0 && { notices }),
     },
   };
+}
+
+function unownedState(state: DesiredState, supposed: readonly DesiredDevice[]): DesiredState {
+  const all = [...state.devices.values(), ...supposed];
+  return { ...state, services: new Map(), devices: new Map(all.map((each) => [each.device, { ...each, links: [] }])) };
 }
 
 function corrected(

@@ -1,12 +1,13 @@
 /** `tenure pull` and `tenure load --into`: gives the pull its sources. Makes no plan and no revision. */
 import type { PullRequest, PulledFiles } from "../../../contract/api/pulls/routes.ts";
-import { type Result, failure } from "../../../model/diagnostic.ts";
+import { type Result, ok } from "../../../model/diagnostic.ts";
 import { sortNaturally } from "../../../model/natural-order.ts";
 import { breathe } from "../../../runtime/in-turns.ts";
 import type { ServiceState } from "../../../services/desired-state.ts";
 import type { OutdatedReason } from "../../../services/inputs/outdated-reason.ts";
 import { type PresentInputs, outdatedReasons } from "../../../services/inputs/outdated.ts";
-import type { NamedText, PullNote, TrialPut } from "../../../services/pull/pull-sources.ts";
+import { contradictedEdits } from "../../../services/pull/contradicted-edits.ts";
+import type { NamedText, PullNote, PullSources, TrialPut } from "../../../services/pull/pull-sources.ts";
 import { pull } from "../../../services/pull/pull.ts";
 import { put } from "../../../services/put/put.ts";
 import { RefusedError } from "../../base/refused-error.ts";
@@ -23,6 +24,7 @@ import { heldIn } from "./held-devices.ts";
 import { compareWithLastApplied, storedText } from "./last-applied.ts";
 import { compileLoad, goalAfter, presentGoal } from "./pull-goals.ts";
 import { originOf, servicesOf } from "./pull-origin.ts";
+import { unlessRefused } from "./unless-refused.ts";
 
 /** With these, a service still gives the output of its last put. */
 const HARMLESS: readonly OutdatedReason["kind"][] = ["family", "renamed", "not-imported"];
@@ -62,24 +64,22 @@ async function pullAt(
   const devices = wanted.filter((id) => !held.devices.has(id));
   const { newer, edited } = await compareWithLastApplied(context, directory);
   const goal = presentGoal(context, services, await discoveryTargets(context));
-  const pulled = await pull(
-    { files, documents, otherPaths },
-    {
-      ...(load === undefined ? { goal } : { goal: goalAfter(context, goal, load, revision), before: goal }),
-      inventory: present.inventory.devices,
-      devices,
-      taken: all.map(({ name }) => name),
-      frozen: frozenServices(services, held.services, present),
-      storedText: (service) => storedText(store, service, present),
-      tryPut: (texts, removed) => tryPut(context, texts, removed),
-      newer: newer.filter(({ kind, name }) =>
-        kind === "service" ? !held.services.has(name) : held.devices.size === 0,
-      ),
-      edited,
-      providerConfigs: await providerConfigs(now),
-      breathe,
-    },
-  );
+  const sources: PullSources = {
+    ...(load === undefined ? { goal } : { goal: goalAfter(context, goal, load, revision), before: goal }),
+    inventory: present.inventory.devices,
+    devices,
+    taken: all.map(({ name }) => name),
+    frozen: frozenServices(services, held.services, present),
+    storedText: (service) => storedText(store, service, present),
+    tryPut: (texts, removed) => tryPut(context, texts, removed),
+    newer: newer.filter(({ kind, name }) => (kind === "service" ? !held.services.has(name) : held.devices.size === 0)),
+    edited,
+    providerConfigs: await providerConfigs(now),
+    breathe,
+  };
+  const pulled = await pull({ files, documents, otherPaths }, sources);
+  const isStatable = load !== undefined && pulled.notes.length === 0;
+  const contradicted = isStatable ? await contradictedEdits({ files, documents, otherPaths }, sources, load) : ok([]);
   const nameOf = (id: string): string => present.inventory.device(id)?.name ?? id;
   const heldNotes = [...held.devices].flatMap(([id, procedure]) =>
     load?.devices.includes(id) === false ? [] : heldNote(nameOf(id), procedure),
@@ -94,14 +94,22 @@ async function pullAt(
     origin,
     devices: sortNaturally(devices.map(nameOf), String),
     files: pulled.files,
-    notPulled: [...pulled.notes, ...heldNotes],
+    notPulled: [...pulled.notes, ...(contradicted.kind === "ok" ? contradicted.value : []), ...heldNotes],
     rest: pulled.rests.map(({ device, rest }) => ({
       device,
       nodes: rest.map(({ path, reason, values }) => ({ path, reason, values })),
     })),
     otherServices: others.map(({ name }) => name),
-    warnings: load?.warnings ?? [],
+    warnings: [...(load?.warnings ?? []), ...uncheckedWarnings(contradicted)],
   };
+}
+
+function uncheckedWarnings(result: Result<unknown>): readonly string[] {
+  if (result.kind === "ok") return [];
+  const cause = result.diagnostics[0]?.message ?? "";
+  return [
+    `check that no edit of the files contradicts this load. Tenure cannot try the edits that are not applied yet: ${cause}`,
+  ];
 }
 
 function heldNote(device: string, procedure: string): PullNote {
@@ -124,22 +132,16 @@ function frozenServices(
   return frozen;
 }
 
-async function tryPut(
+function tryPut(
   context: ServerContext,
   files: readonly NamedText[],
   pruned: readonly string[],
 ): Promise<Result<TrialPut>> {
-  try {
+  return unlessRefused(async () => {
     const read = await readDocuments(context, { format: "tenure-submission/1", files, repair: false }, {});
     const documents = { ...read, pruned };
     return await put(documents, presentState(context, documents, { driftOf: noDrift }));
-  } catch (error) {
-    if (!(error instanceof RefusedError)) throw error;
-    const { message, diagnostics } = error;
-    return failure(
-      diagnostics.length > 0 ? diagnostics : [{ code: "Refused", severity: "error", message, places: [] }],
-    );
-  }
+  });
 }
 
 function noDrift(): Promise<{ readonly services: ReadonlySet<string>; readonly reason: "drift" }> {

@@ -1,6 +1,8 @@
 /** The desired state that a pull writes down: the present one, or the one after a load that is not made. */
 import type { PullRequest } from "../../../contract/api/pulls/routes.ts";
+import { ok } from "../../../model/diagnostic.ts";
 import type { DeviceWrites, RevisionBody } from "../../../services/desired-state.ts";
+import type { Load } from "../../../services/pull/contradicted-edits.ts";
 import type { Goal } from "../../../services/pull/pull-sources.ts";
 import { written } from "../../../services/put/memory/state-after.ts";
 import { storeEdit } from "../../base/stored/stored-edit.ts";
@@ -8,10 +10,11 @@ import { compileStoredEdit } from "../../delivery/changes/edit.ts";
 import { fileEdits } from "../../intent/services/overrides/file-edits.ts";
 import { findDevices } from "../../inventory/devices/find-device.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
+import { unlessRefused } from "./unless-refused.ts";
 
-export interface CompiledLoad {
+export interface CompiledLoad extends Load {
   readonly devices: readonly string[];
-  readonly body: RevisionBody;
+  readonly statuses: RevisionBody["statuses"];
   readonly warnings: readonly string[];
 }
 
@@ -30,14 +33,20 @@ export async function compileLoad(
   const notices = (terms?.notices ?? []).map(({ text }) => text);
   return {
     devices,
-    body: proposal.body,
+    statuses: proposal.body.statuses,
+    writes: proposal.body.devices,
+    writesTo: (supposed) =>
+      unlessRefused(async () => {
+        const trial = await compileStoredEdit(context, edit, { actor }, supposed);
+        return ok(trial.proposal.body.devices);
+      }),
     warnings: [...warnings.map(({ name, message }) => `${name}: ${message}`), ...notices],
   };
 }
 
-export function goalAfter(context: ServerContext, present: Goal, { body }: CompiledLoad, revision: number): Goal {
-  const statuses = new Map(body.statuses.map(({ service, status }) => [service, status]));
-  const writes = new Map<string, DeviceWrites>(body.devices.map((each) => [each.device, each]));
+export function goalAfter(context: ServerContext, present: Goal, load: CompiledLoad, revision: number): Goal {
+  const statuses = new Map(load.statuses.map(({ service, status }) => [service, status]));
+  const writes = new Map<string, DeviceWrites>(load.writes.map((each) => [each.device, each]));
   return {
     services: present.services.map((each) => ({ ...each, status: statuses.get(each.name) ?? each.status })),
     targetOf: async (id) => {
@@ -45,6 +54,6 @@ export function goalAfter(context: ServerContext, present: Goal, { body }: Compi
       const own = writes.get(id);
       return target && own ? { ...target, desired: written(target.desired, own, revision + 1) } : target;
     },
-    searchEdits: (service) => fileEdits(context, service, body.devices),
+    searchEdits: (service) => fileEdits(context, service, load.writes),
   };
 }

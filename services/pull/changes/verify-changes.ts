@@ -10,15 +10,16 @@ import {
   type ServiceState,
   itemsAfter,
 } from "../../desired-state.ts";
-import { withoutModules } from "../../discovery/omitted-comment.ts";
 import type { DiscoveryTarget } from "../../discovery/trials.ts";
 import { overridesOf } from "../../overrides/overrides.ts";
 import { type ChangedNode, changedNodes } from "../../ownership/changed-nodes.ts";
 import { waitingConditions } from "../../resources/conditions.ts";
 import { reasonsIn } from "../../status.ts";
 import { type DataMap, dataText, textMember } from "../data/document-data.ts";
+import { shownPath } from "../public-text.ts";
 import type { PullNote, PullSources, TrialPut } from "../pull-sources.ts";
 import { type DocumentChange, type Proposed, isChange } from "./document-change.ts";
+import { nearestServices } from "./nearest-services.ts";
 import { overrideText } from "./override-text.ts";
 
 export interface Verified {
@@ -129,20 +130,12 @@ async function nodeFaults(
     if (target === undefined || present === undefined) continue;
     const links = [...present.links, ...(writes.get(id)?.putLinks ?? [])].filter(({ service }) => owners.has(service));
     for (const { op, path } of differences(target, present, writes.get(id))) {
-      const lengths = links.map((link) => commonPrefixLength(link.path, path));
-      const longest = lengths.reduce((a, b) => Math.max(a, b), 0);
-      const services = links.flatMap((link, at) => (lengths[at] === longest && owners.get(link.service)) || []);
-      const message = `after a put, ${target.device} ${EFFECTS[op]} ${withoutModules(path)}`;
+      const services = nearestServices(links, path).flatMap((name) => owners.get(name) ?? []);
+      const message = `after a put, ${target.device} ${EFFECTS[op]} ${shownPath(path)}`;
       faults.push({ services: [...new Set(services)], subject: target.device, message });
     }
   }
   return faults;
-}
-
-function commonPrefixLength(a: string, b: string): number {
-  let length = 0;
-  while (length < a.length && a[length] === b[length]) length += 1;
-  return length;
 }
 
 /** The changes from the goal to what the put leaves. */
@@ -176,7 +169,8 @@ function statusFaults(
   const messages = [
     ...services.map((each) => [each.name, remainingOverrides(each, sources)] as const),
     ...body.statuses.map(
-      ({ service, status }) => [service, known.has(service) ? "" : reasonsIn(status)[0]?.path] as const,
+      ({ service, status }) =>
+        [service, known.has(service) ? "" : reasonsIn(status).map(({ path }) => shownPath(path))[0]] as const,
     ),
     ...body.services.map(
       (each) => [each.name, each.kind === "put" ? waitingConditions(each)[0]?.message : ""] as const,

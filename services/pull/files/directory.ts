@@ -2,7 +2,7 @@
 import { getOrCreate } from "../../../model/grouped.ts";
 import type { InstanceDocument, ServiceDocument } from "../../documents/document-types.ts";
 import { type Submission, readServiceDocuments } from "../../documents/documents.ts";
-import { type DataMap, readData } from "../data/document-data.ts";
+import { type DataMap, isSameData, member, readData } from "../data/document-data.ts";
 import { type NamedText, documentId } from "../pull-sources.ts";
 import { DocumentFile } from "../text/document-file.ts";
 import { editDocument } from "../text/edit-document.ts";
@@ -27,6 +27,9 @@ export interface PulledDocument {
   readonly name: string;
   readonly change: "added" | "changed" | "deleted";
 }
+
+/** A comment of `tenure discover`, which is true only for the targets that it wrote. */
+const SELECTOR_HINT = /^# The same devices, and any that match later: .*\r?\n/mu;
 
 export class Directory {
   readonly instances: readonly InstanceDocument[];
@@ -53,7 +56,13 @@ export class Directory {
     return this.#byId.get(id);
   }
 
+  /** Only such a document can be read, edited or deleted. */
+  isSeparate(document: ServiceDocument): boolean {
+    return this.#fileOf(document).isSeparate(document.position.line);
+  }
+
   dataOf(document: ServiceDocument): DataMap {
+    if (!this.isSeparate(document)) return {};
     return readData(this.#fileOf(document).documentAt(document.position.line)) ?? {};
   }
 
@@ -128,6 +137,7 @@ export class Directory {
 }
 
 function validEdit(text: string, data: DataMap, isJson: boolean): string | undefined {
-  const edited = editDocument(text, data, isJson);
+  const hasSameTargets = isSameData(member(readData(text), "targets"), member(data, "targets"));
+  const edited = editDocument(hasSameTargets ? text : text.replace(SELECTOR_HINT, ""), data, isJson);
   return edited !== undefined && readServiceDocuments("", edited).kind === "ok" ? edited : undefined;
 }

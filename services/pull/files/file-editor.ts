@@ -12,6 +12,7 @@ import {
   isList,
   isSameData,
   member,
+  present,
   textMember,
   withMembers,
   writtenData,
@@ -19,7 +20,7 @@ import {
 import { type Conflict, type Versions, mergeData } from "../data/merge-data.ts";
 import { type NewerDocument, type PullNote, type PullSources, documentId } from "../pull-sources.ts";
 import type { Directory } from "./directory.ts";
-import { hasNewLiteral } from "./literal-secrets.ts";
+import { LiteralSecrets, mayHoldSecret } from "./literal-secrets.ts";
 import { type PendingObject, PendingObjects } from "./pending-objects.ts";
 import { placeDocument } from "./place-document.ts";
 
@@ -36,6 +37,9 @@ interface LastApplied {
 }
 
 const SHOWN_VALUE = 80;
+const SECRET_IN_DOCUMENT = "its stored document has a secret in clear text. Put it with a secretRef";
+const SECRET_ON_DEVICE =
+  "a new value may be a secret. Add its node to the secrets of the device's profile, or edit the file yourself";
 
 export class FileEditor {
   readonly notes: PullNote[] = [];
@@ -43,27 +47,40 @@ export class FileEditor {
   readonly #sources: PullSources;
   readonly #tenants: ReadonlyMap<string, string>;
   readonly #pending: PendingObjects;
+  readonly #secrets: LiteralSecrets;
 
   constructor(directory: Directory, sources: PullSources, tenants: ReadonlyMap<string, string>) {
     this.#directory = directory;
     this.#sources = sources;
     this.#tenants = tenants;
     this.#pending = new PendingObjects(directory, sources);
+    this.#secrets = new LiteralSecrets(sources.goal);
   }
 
   async apply(difference: Difference): Promise<void> {
-    const { newer, change } = difference;
-    if (change?.added !== undefined && change.document !== undefined) return this.#add(change.document, change.added);
+    const { name, newer, change } = difference;
     const id = documentId(difference);
     const written = this.#directory.find(id);
     const file = written && this.#directory.dataOf(written);
-    const isEdited = this.#sources.edited.has(id);
     const desired = change === undefined ? dataIn(newer?.stored) : change.document;
+    const documents = [...present(desired), ...(change?.splits ?? [])];
+    if (written !== undefined && !this.#directory.isSeparate(written))
+      this.#note("conflict", id, written, "its text cannot be separated from the other documents of the file");
+    else if (await this.#secrets.isAddedBy({ name, file, desired: documents, newer }))
+      this.#note("differs", id, written, newer === undefined ? SECRET_ON_DEVICE : SECRET_IN_DOCUMENT);
+    else if (change?.added !== undefined && desired !== undefined) await this.#add(desired, change.added);
+    else await this.#update(difference, written, { file, desired });
+  }
+
+  async #update(
+    difference: Difference,
+    written: ServiceDocument | undefined,
+    { file, desired }: Omit<Versions<DataMap | undefined>, "base">,
+  ): Promise<void> {
+    const { newer, change } = difference;
+    const id = documentId(difference);
+    const isEdited = this.#sources.edited.has(id);
     const base = newer === undefined ? change?.stored : (dataIn(newer.base) ?? (isEdited ? undefined : file));
-    if (newer !== undefined && hasNewLiteral(desired, file, newer.hidden)) {
-      this.#note("differs", id, written, "its stored document has a secret in clear text. Put it with a secretRef");
-      return;
-    }
     for (const split of change?.splits ?? []) await this.#addSplit(split, { base, isEdited }, written);
     if (desired === undefined) this.#delete(id, written);
     else if (written !== undefined) this.#merge(written, { base, file, desired }, isEdited);
@@ -80,14 +97,19 @@ export class FileEditor {
 
   /** A file without edits can still be worded differently from the stored document. That is no conflict. */
   #merge(written: ServiceDocument, versions: Versions, isEdited: boolean): void {
-    const merged = mergeData(versions, (conflict) => (isEdited ? this.#conflict(written, conflict) : conflict.desired));
+    const merged = mergeData(versions, (conflict) =>
+      isEdited ? this.#conflict(written, conflict, versions) : conflict.desired,
+    );
     if (this.#directory.replace(written, merged as DataMap)) return;
     const message = "its text cannot be edited into a valid document, for example because of a YAML alias";
     this.#note("conflict", documentId(written), written, message);
   }
 
-  #conflict(written: ServiceDocument, { path, file, desired }: Conflict): Field {
-    const message = `${fieldName(path)} is ${valueText(file)} in the file, and ${valueText(desired)} in desired state`;
+  #conflict(written: ServiceDocument, { path, file, desired }: Conflict, documents: Versions): Field {
+    const isSecret = mayHoldSecret(file, documents.file) || mayHoldSecret(desired, documents.desired);
+    const message = isSecret
+      ? `${fieldName(path)} differs between the file and desired state, and may be a secret`
+      : `${fieldName(path)} is ${valueText(file)} in the file, and ${valueText(desired)} in desired state`;
     this.#note("conflict", documentId(written), written, message);
     return file;
   }
@@ -118,8 +140,9 @@ export class FileEditor {
     }
     const desired = { ...split, targets: devices };
     const file = withPlaceOf(desired, this.#directory.dataOf(shared));
-    const data = mergeData({ base: withPlaceOf(desired, base), file, desired }, (conflict) =>
-      isEdited ? this.#conflict(shared, conflict) : conflict.desired,
+    const versions = { base: withPlaceOf(desired, base), file, desired };
+    const data = mergeData(versions, (conflict) =>
+      isEdited ? this.#conflict(shared, conflict, versions) : conflict.desired,
     ) as DataMap;
     this.#directory.addAfter(shared, name, this.#directory.copyOf(shared, data) ?? dataText(data));
   }

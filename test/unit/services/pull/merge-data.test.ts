@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { fieldName, writtenData } from "../../../../services/pull/data/document-data.ts";
 import { mergeData } from "../../../../services/pull/data/merge-data.ts";
-import { hasNewLiteral } from "../../../../services/pull/files/literal-secrets.ts";
 
 test.each([
   ["other fields", "{ a: 1, b: 1 }", "{ a: 2, b: 1 }", "{ a: 1, b: 2 }", "{ a: 2, b: 2 }", []],
@@ -37,10 +36,4 @@ test.each([
     return conflict.file;
   });
   expect([merged, conflicts]).toEqual([writtenData(result), expected]);
-});
-
-test("a secret in clear text counts unless the file has it already", () => {
-  expect(hasNewLiteral({ password: "new" }, { password: "old" }, ["password"])).toBe(true);
-  expect(hasNewLiteral({ password: "old", mtu: 1 }, { password: "old" }, ["password"])).toBe(false);
-  expect(hasNewLiteral({ password: { secretRef: "env:P" } }, {}, ["password"])).toBe(false);
 });

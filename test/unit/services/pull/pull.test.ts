@@ -89,3 +89,21 @@ kind: Interface\nname: port\ntargets: [r1]\nspec: { name: ethernet-1/1, ipv4: [1
   await running.put(text.replace("ipv4:", "vrf: red, ipv4:"));
   expect(await pullAfter(lab, running, text)).toContain("vrf: red");
 });
+
+test("a bare document after `...` gets its own edit, and outlives the first", async () => {
+  const edit = (config: string): string => config.replace(/^ntp.*\n/gmu, "").replace("old", "new");
+  expect(await pulled(`${TIME}...\n${HOST}`, edit)).toBe(HOST.replace("old", "new"));
+});
+
+test("documents that cannot be separated are named, and none is deleted", async () => {
+  const { lab, model, text: config } = await cliLab("ios", "!\n");
+  const files = [{ name: "all.yaml", text: `${TIME}---\n${HOST}`.replaceAll("\n", "\r") }];
+  await lab.put(files[0]!.text);
+  const running = lab.fork();
+  running.load(model.read(config().replace(/^ntp.*\n/gmu, "")));
+  lab.acceptOverrides(running);
+  expect(await pullInMemory(lab, files, files)).toMatchObject({
+    files: [],
+    notes: [{ reason: "conflict", subject: "service time", message: expect.stringContaining("cannot be separated") }],
+  });
+});
