@@ -53,11 +53,20 @@ export class StampedCounts<T> {
   }
 
   async #refresh(countable: Countable<T>, revision: number): Promise<void> {
-    const { key, count, report } = countable;
+    const { key } = countable;
     const last = this.#kept.get(key);
     const stamp = await countable.stamp();
-    const value = last?.stamp === stamp ? last.value : await count().catch((cause: unknown) => void report(cause));
+    const value = last?.stamp === stamp ? last.value : await countOrReport(countable);
     // A count reads the present state, which may have changed meanwhile.
     if (await this.#isCurrent(revision)) this.#kept.set(key, { revision, stamp, value });
+  }
+}
+
+async function countOrReport<T>({ count, report }: Countable<T>): Promise<T | undefined> {
+  try {
+    return await count();
+  } catch (cause) {
+    report(cause);
+    return undefined;
   }
 }

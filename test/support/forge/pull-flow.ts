@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
+import type { StatusView } from "../../../contract/api/system/views.ts";
 import { packageRoot } from "../../../runtime/package-root.ts";
 import { platformOf } from "../../../simulator/shell/releases.ts";
 import { ShellSimulator } from "../../../simulator/shell/shell-simulator.ts";
@@ -65,7 +66,7 @@ export function pullFlow(gitea: () => Gitea): void {
 
     const status = async (): Promise<string> => (await cli.tenure("status")).out;
     expect(await status()).toMatch(/its services state [\d.]+% of 1 device(?!.*in no file)/u);
-    const { origins } = await site.api.call("GET /v1/status");
+    const { origins } = await site.api.get<StatusView>("/status");
     expect(
       origins!.map(({ share }) => share),
       "shares are counted only on request",
