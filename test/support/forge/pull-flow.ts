@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
+import type { StatusView } from "../../../contract/api/system/views.ts";
 import { packageRoot } from "../../../runtime/package-root.ts";
 import { platformOf } from "../../../simulator/shell/releases.ts";
 import { ShellSimulator } from "../../../simulator/shell/shell-simulator.ts";
@@ -65,6 +66,11 @@ export function pullFlow(gitea: () => Gitea): void {
 
     const status = async (): Promise<string> => (await cli.tenure("status")).out;
     expect(await status()).toMatch(/its services state [\d.]+% of 1 device(?!.*in no file)/u);
+    const { origins } = await site.api.get<StatusView>("/status");
+    expect(
+      origins!.map(({ share }) => share),
+      "shares are counted only on request",
+    ).toEqual([undefined]);
     const paste = await cli.plan("load sw1 @", "interface GigabitEthernet1/0/5\n description printer\n");
     expect(await cli.ok(`plan show ${paste.plan}`)).toContain(
       "not in the files of night/network. After it is applied, run: tenure pull DIR",
