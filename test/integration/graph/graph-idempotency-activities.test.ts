@@ -370,6 +370,7 @@ test("no activity that writes is left out", () => {
     "scheduleRollout",
     "devicesToCompareAgain",
     "batchOpening",
+    "discoverNext",
   ];
   // In the transaction journal, whose events have tests of their own.
   const locksOnly = ["beginTransaction", "refreshDevices", "awaitRecovery", "forgetFinished", "compareWitnesses"];
