@@ -1,4 +1,6 @@
 /** A list of names, such as `a,b`, in place of a selector. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { switchSite } from "../support/cli/switch-site.ts";
 
@@ -52,5 +54,7 @@ test("a listed target keeps its resource after a rename", async () => {
   await added("old1", "vlan 10");
   await cli.apply("service put @", "kind: VLAN\nname: lab\ntargets: ['old1,sw2']\nspec: { id: 130 }");
   await cli.ok("device rename old1 new1");
-  expect(await cli.ok("service export lab")).toContain("new1");
+  const folder = join(site.folder, "exported");
+  await cli.ok(`service export lab --out ${folder}`);
+  expect(readFileSync(join(folder, "lab.yaml"), "utf8")).toContain("new1");
 });
