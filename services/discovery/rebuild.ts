@@ -6,7 +6,7 @@ import type { CompiledPut } from "../put/compile-changes.ts";
 import { proposePut } from "../put/put.ts";
 import { waitingConditions } from "../resources/conditions.ts";
 import { defect } from "./findings.ts";
-import { misfitObjections, unsentObjections } from "./put-checks.ts";
+import { misfitObjections } from "./put-checks.ts";
 import {
   type Candidate,
   type DiscoveryTarget,
@@ -64,7 +64,7 @@ export async function rebuild(
   return { items: result?.items ?? itemsAfter(blank.desired, undefined), failures, stored: new Map(stored) };
 }
 
-/** Everything that can refuse a put before a device is read. */
+/** Refuses conflicts and nodes that do not fit the schema. It evaluates no `when`, which some published modules get wrong. */
 async function checkedPut(
   compiled: CompiledPut,
   trials: readonly Trial[],
@@ -75,8 +75,7 @@ async function checkedPut(
   if (proposed.kind === "error") return { objections: objectionsOf(proposed.diagnostics, trials) };
   const { proposal } = proposed.value;
   const items = itemsAfter(blank.desired, proposal.body.devices[0]);
-  const misfits = misfitObjections(outputs, items, blank);
-  const objections = misfits.size > 0 ? misfits : unsentObjections(outputs, proposal, blank);
+  const objections = misfitObjections(outputs, items, blank);
   return objections.size > 0 ? { objections } : { result: { items, outputs } };
 }
 
