@@ -27,6 +27,12 @@ export async function checkNativeSettings(start: ResourceLab, draft: Draft): Pro
   const fields = [start, trial.lab].map((lab) => readingOf(lab, draft.kind));
   require(isDeepStrictEqual(fields[0], fields[1]), "native settings are no fields");
 
-  await trial.lab.put([{ ...plain, native }]);
+  try {
+    await trial.lab.put([{ ...plain, native }]);
+  } catch (error) {
+    // The drawn settings may be a combination that no real device has, such as family iso on a switchport.
+    if (error.message.includes("Junos does not commit")) return;
+    throw error;
+  }
   require(changes().length === 0, "native settings restore the object");
 }
