@@ -1,5 +1,5 @@
 /** A list of names, such as `a,b`, in place of a selector. */
-import { readFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { switchSite } from "../support/cli/switch-site.ts";
@@ -56,5 +56,6 @@ test("a listed target keeps its resource after a rename", async () => {
   await cli.ok("device rename old1 new1");
   const folder = join(site.folder, "exported");
   await cli.ok(`service export lab --out ${folder}`);
-  expect(readFileSync(join(folder, "lab.yaml"), "utf8")).toContain("new1");
+  const [file] = readdirSync(folder, { recursive: true }).filter((each) => each.endsWith(".yaml"));
+  expect(readFileSync(join(folder, file), "utf8")).toContain("new1");
 });

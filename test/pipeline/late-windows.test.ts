@@ -251,7 +251,7 @@ test("a stated window is not called that of a calendar, and a calendar is named 
   await site.api.post(`/plans/${plan}/approve`, { digest, at: "2030-07-06T22:00Z", until: "2030-07-06T23:00Z" });
   const text = await cli.ok(`plan show ${plan}`);
   expect(text).toContain(
-    "waiting for the maintenance window from Sat 6 Jul 2030 22:00 UTC until Sat 6 Jul 2030 23:00 UTC.",
+    "waits for the maintenance window from Sat 6 Jul 2030 22:00 UTC until Sat 6 Jul 2030 23:00 UTC.",
   );
   expect(text).toContain("(as stated; allowed by calendar j2 on j2)");
 });

@@ -88,7 +88,7 @@ export async function progressOf(
         plan.state === PlanState.waiting
           ? awaitedTurn(change, partial, plan, situation)
           : await waitsFor(context, await findPlan(context.store, plan.id));
-      const message = `plan ${plan.id} is ${plan.state}`;
+      const message = `plan ${plan.id} is ${plan.state === PlanState.held ? "scheduled" : plan.state}`;
       return { state: "waiting", message: awaited === undefined ? message : `${message} for ${awaited}` };
     }
     case "needs-approval":
