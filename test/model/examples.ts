@@ -74,6 +74,12 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     { kind: "remove", service: "s4", keep: false, ...APPROVED },
     { kind: "revert", pick: 0, ...APPROVED },
   ],
+  "a file that was moved and edited keeps its new directory after a revert, and its edit stays undone": [
+    put("directory", "s1", { kind: "move" }, OPEN),
+    put("directory", "s1", leaf("a", "2")),
+    { kind: "revert", pick: 0, ...APPROVED },
+    put("directory", "s1", NONE),
+  ],
   "a definition is reverted although an older instance uses its new text": [
     { kind: "put-document", document: "nested", value: "3", ...APPROVED },
     { kind: "put-document", document: "nested", value: "1", ...APPROVED },

@@ -211,8 +211,11 @@ export function put(stored: Desired, request: Put, inputs: Inputs): Change {
     // Settings alone do not bring back a removed service.
     const isRemoved = !(name in stored.services || old in stored.services);
     const ignored = isRemoved ? { team: undefined, onRemove: undefined } : {};
+    // A revert also restores the origin. The file's new one is stored, or its former directory would prune the service.
+    const isMoved = directory !== undefined && name in stored.services && stored.services[name]!.origin !== directory;
     if (
       stays(name) &&
+      !isMoved &&
       last !== undefined &&
       !same({ ...last, origin: undefined }, { ...stored.services[name], origin: undefined }) &&
       same({ ...last.instance, ...ignored }, { ...instance, ...ignored }) &&
