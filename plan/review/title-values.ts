@@ -9,7 +9,7 @@ import { isContent, valueText } from "../text/value-text.ts";
 
 const FINGERPRINT = /secret [^\s:]+:[0-9a-f]{12}/u;
 
-function looksSecret(steps: readonly string[]): boolean {
+function isNamedLikeSecret(steps: readonly string[]): boolean {
   return isSecretName(steps.map(localName));
 }
 
@@ -21,16 +21,16 @@ export function leafValue(path: string, value: PlainJson | undefined): string | 
 
 /** Whether the value of the node at this path has something that looks like a secret in clear text. */
 export function holdsSecret(path: string, value: PlainJson | undefined): boolean {
-  const steps = walkPath(path, looksSecret).map(({ name }) => name);
-  return secretsIn(value, steps, looksSecret).length > 0;
+  const steps = walkPath(path, isNamedLikeSecret).map(({ name }) => name);
+  return secretsIn(value, steps, isNamedLikeSecret).length > 0;
 }
 
 /** Without the keys that are secrets. */
 export function publicPath(path: string): string {
-  const walked = walkPath(path, looksSecret);
+  const walked = walkPath(path, isNamedLikeSecret);
   const names = walked.map(({ name }) => name);
   const segments = walked.map(({ name, segment, secrets }, index) => {
-    const isSecret = secrets.length > 0 || looksSecret(names.slice(0, index + 1)) || FINGERPRINT.test(segment);
+    const isSecret = secrets.length > 0 || isNamedLikeSecret(names.slice(0, index + 1)) || FINGERPRINT.test(segment);
     return isSecret ? name : segment;
   });
   return `/${segments.join("/")}`;
@@ -47,7 +47,8 @@ export function publicLine(line: string): string {
  * `{ servers: "a, b", "source.vrf": "c" }`. Undefined if they hold a secret.
  */
 export function flatParameters(parameters: PlainJson | undefined): PlainJsonObject | undefined {
-  if (secretsIn(parameters, [], looksSecret).length > 0 || FINGERPRINT.test(valueText(parameters))) return undefined;
+  if (secretsIn(parameters, [], isNamedLikeSecret).length > 0 || FINGERPRINT.test(valueText(parameters)))
+    return undefined;
   return isContent(parameters) ? Object.fromEntries(flatFields(parameters, "")) : {};
 }
 

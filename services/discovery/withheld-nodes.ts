@@ -22,8 +22,6 @@ export interface Withheld {
 
 export type WithheldFinder = (path: string) => Withheld | undefined;
 
-const URL_WITH_PASSWORD = /:\/\/[^\s/:@]*:[^\s/@]+@/u;
-
 /**
  * Ends of schema paths that vendors use for secrets, and too general for a warning at import. A device may lack its
  * vendor's profile, and a profile may lack a rule.
@@ -57,13 +55,15 @@ export function mayLeak(item: Item, node: DataSchemaNode | undefined, { isSecret
     const isSecretKey = (key: LeafSchema): boolean =>
       isSecret(key) || (isStringOrBinary(key) && isNamedLikeSecret(key));
     const { keys } = stepOf(item.path.slice(parentPathText(item.path).length + 1));
-    return node.keys.some(isSecretKey) || keys.some(([, text]) => looksSecret(text));
+    return node.keys.some(isSecretKey) || keys.some(([, text]) => hasSecretValue(text));
   }
   if (!("value" in item) || node === undefined) return false;
   if (isSecret(node)) return item.kind === "leaf-list-entry";
   const { value } = item;
   if (value.kind === "sealed") return true;
-  return (value.type === "string" || value.type === "binary") && (isNamedLikeSecret(node) || looksSecret(value.text));
+  return (
+    (value.type === "string" || value.type === "binary") && (isNamedLikeSecret(node) || hasSecretValue(value.text))
+  );
 }
 
 function isNamedLikeSecret(node: DataSchemaNode): boolean {
@@ -74,10 +74,6 @@ function isNamedLikeSecret(node: DataSchemaNode): boolean {
 /** The same for the names on the way to a value whose schema is unknown. It also matches numbers and enumerations. */
 export function hasSecretNames(names: readonly string[], isKey = false): boolean {
   return isSecretName(names) || (isKey ? COMMUNITY_KEY : GENERAL_SECRET_NAME).test(`/${names.join("/")}`);
-}
-
-export function looksSecret(text: string): boolean {
-  return hasSecretValue(text) || URL_WITH_PASSWORD.test(text);
 }
 
 function unmanagedPaths({ schema, readRules, unmanaged = [] }: DiscoveryTarget): readonly string[] {

@@ -1,8 +1,9 @@
 /** A CI job copies the notes of a pull into a commit and a pull request, so they show nothing that may be a secret. */
 import { localName } from "../../model/path.ts";
 import { pathSegments, stepOf } from "../../model/paths/path-text.ts";
+import { hasSecretValue } from "../../plan/device/secrets/possible-secrets.ts";
 import { withoutModules } from "../discovery/omitted-comment.ts";
-import { hasSecretNames, looksSecret } from "../discovery/withheld-nodes.ts";
+import { hasSecretNames } from "../discovery/withheld-nodes.ts";
 
 const WORD = /[^\s'"]+/gu;
 
@@ -11,13 +12,13 @@ export function wordsOf(text: string): readonly string[] {
 }
 
 /** Also within a longer text, such as a line of configuration or a path. */
-export function hasSecretWord(text: string): boolean {
-  return looksSecret(text) || wordsOf(text).some(looksSecret);
+export function containsSecret(text: string): boolean {
+  return hasSecretValue(text) || wordsOf(text).some(hasSecretValue);
 }
 
 /** For a message whose parts are not known. */
 export function withoutSecretWords(message: string): string {
-  return message.replace(WORD, (word) => (looksSecret(word) ? "(a secret)" : word));
+  return message.replace(WORD, (word) => (hasSecretValue(word) ? "(a secret)" : word));
 }
 
 export function namesAlong(path: string): readonly string[] {
@@ -31,7 +32,7 @@ export function shownPath(path: string): string {
     const { name, keys } = stepOf(segment);
     const above = names.slice(0, at + 1);
     const isSecret = ([key, text]: readonly [string, string]): boolean =>
-      hasSecretWord(text) || (key === "." ? hasSecretNames(above) : hasSecretNames([...above, key], true));
+      containsSecret(text) || (key === "." ? hasSecretNames(above) : hasSecretNames([...above, key], true));
     return keys.some(isSecret) ? name : segment;
   });
   return withoutModules(`/${segments.join("/")}`);

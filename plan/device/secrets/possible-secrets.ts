@@ -12,7 +12,10 @@ const SECRET_NAME =
 /** A generic name that holds the secret if its parent is named like one. */
 const VALUE_NAME = /^(?:value|text|string|key|hash|encrypted|clear(?:-?text)?|ascii(?:-text)?|hex(?:adecimal)?)$/i;
 const SNMP_COMMUNITY = /snmp.*:community(?:-name|\/[^/]*:name)?$/i;
-const SECRET_VALUE = /^\$[0-9a-z]{1,6}\$\S{4}|-----BEGIN [A-Z ]*PRIVATE KEY-----/;
+/** A password hash, a private key, or a URL with a password. */
+const SECRET_VALUE = /^\$[0-9a-z]{1,6}\$\S{4}|-----BEGIN [A-Z ]*PRIVATE KEY-----|:\/\/[^\s/:@]*:[^\s/@]+@/;
+/** Each such value has one of these. */
+const VALUE_MARKS = ["$", "PRIVATE KEY", "@"];
 
 export function hasSecretName({ name, parent, schemaPath }: DataSchemaNode): boolean {
   if (SECRET_NAME.test(name) || SNMP_COMMUNITY.test(schemaPath)) return true;
@@ -30,7 +33,7 @@ export function hasSecretValue(text: string): boolean {
   return SECRET_VALUE.test(text);
 }
 
-/** Their schema paths, sorted. Recognised by name, or by a value that looks like a password hash or private key. */
+/** Their schema paths, sorted. Recognised by name, or by the form of a value. */
 export function possibleSecrets(tree: DataTree, profile: DeviceProfile): readonly string[] {
   const suspectNames = new Map<DataSchemaNode, boolean>();
   const suspect = new Map<DataSchemaNode, boolean>();
@@ -41,7 +44,7 @@ export function possibleSecrets(tree: DataTree, profile: DeviceProfile): readonl
   const hasName = mayContain((schema) => getOrCreate(suspectNames, schema, () => hasSecretName(schema)));
   const visit = (children: Children): void => {
     for (const node of children.values()) {
-      if (!hasName(node) && !mayMatch(node, "$") && !mayMatch(node, "PRIVATE KEY")) continue;
+      if (!hasName(node) && !VALUE_MARKS.some((mark) => mayMatch(node, mark))) continue;
       if (node.kind === "entry") for (const [index, key] of node.schema.keys.entries()) check(key, node.keys[index]);
       if (hasChildren(node)) visit(node.children);
       else if (node.kind !== "anydata") check(node.schema, node.value);

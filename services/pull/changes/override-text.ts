@@ -5,7 +5,7 @@ import type { DeviceId, Inconsistency } from "../../desired-state.ts";
 import { withoutModules } from "../../discovery/omitted-comment.ts";
 import { hasSecretNames } from "../../discovery/withheld-nodes.ts";
 import { requirementText } from "../../ownership/draft/list-order.ts";
-import { hasSecretWord, namesAlong, shownPath } from "../public-text.ts";
+import { containsSecret, namesAlong, shownPath } from "../public-text.ts";
 
 const SHOWN = 3;
 
@@ -33,7 +33,7 @@ function differenceText(override: Inconsistency): string {
 
 function mayBeSecret(path: string, value: Value | undefined): boolean {
   if (value?.kind !== "plain" || (value.type !== "string" && value.type !== "binary")) return false;
-  return hasSecretNames(namesAlong(path)) || hasSecretWord(value.text);
+  return hasSecretNames(namesAlong(path)) || containsSecret(value.text);
 }
 
 function quoted(value: Value | undefined): string {

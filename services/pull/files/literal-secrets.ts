@@ -11,7 +11,7 @@ import { Verbatim } from "../../discovery/document-text.ts";
 import { schemaFinder } from "../../discovery/schema-finder.ts";
 import { hasSecretNames, mayLeak } from "../../discovery/withheld-nodes.ts";
 import { type Field, isList, isMap, textMember } from "../data/document-data.ts";
-import { hasSecretWord, namesAlong, wordsOf } from "../public-text.ts";
+import { containsSecret, namesAlong, wordsOf } from "../public-text.ts";
 import type { Goal, NewerDocument } from "../pull-sources.ts";
 
 interface Literal {
@@ -94,7 +94,7 @@ export function mayHoldSecret(part: Field, document: Field): boolean {
 
 function looksLikeSecret({ names, text, isString }: Literal, countsNames: boolean): boolean {
   const fixed = text.replace(EXPRESSION, "");
-  return isString && fixed !== "" && (hasSecretWord(fixed) || (countsNames && hasSecretNames(names)));
+  return isString && fixed !== "" && (containsSecret(fixed) || (countsNames && hasSecretNames(names)));
 }
 
 /** A template may build the service's value from several parameters. */

@@ -113,6 +113,8 @@ test.each([
   [leaf(1, "enabled"), false, "set ports port e1 enabled false"],
   [leaf(1, "description"), "desk 4", 'set ports port e1 description "desk 4"'],
   [leaf(1, "password"), "word", "set ports port e1 password"],
+  [leaf(1, "log"), "ftp://noc:word@192.0.2.1/", "set ports port e1 log"],
+  ["/net:archive/site[url='ftp://noc:word@192.0.2.1/']/daily", true, "set archive site daily true"],
   [leaf(1, "key"), { secret: "k:abababababab" }, "set ports port e1 key"],
   ["/net:snmp/community[name='word']/access", "ro", 'set snmp community access "ro"'],
   ["/net:snmp/community[index='word']/access", "ro", 'set snmp community access "ro"'],
