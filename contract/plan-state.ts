@@ -38,6 +38,11 @@ export const OPEN_PLAN_STATES: readonly PlanState[] = Object.values(PlanState).f
   (state) => !FINAL_PLAN_STATES.has(state),
 );
 
+/** For people, who know a held plan as a scheduled change. */
+export function stateWord(state: PlanState): string {
+  return state === PlanState.held ? "scheduled" : state;
+}
+
 export const DEVICE_OUTCOME_KINDS = [
   "applied",
   "not-applied",

@@ -69,6 +69,13 @@ export function disruptivePaths({ effects = [] }: Pick<PlanSection, "effects">):
   return new Set(effects.flatMap(({ operations }) => operations));
 }
 
+/** Without the notes of what Tenure cannot compute. Those depend on its release, and not on the change. */
+export function computedEffects<Effect extends Pick<SectionEffect, "kind">>(
+  effects: readonly Effect[] = [],
+): readonly Effect[] {
+  return effects.filter(({ kind }) => kind !== "unknown");
+}
+
 /** The header with devices and paths of its scope sorted. */
 export function planHeader(input: Omit<PlanHeader, "format">): PlanHeader {
   const { scope, unread } = input;

@@ -2,7 +2,7 @@
 import type { ApiErrorBody } from "../../../contract/api/common.ts";
 import type { PlanOutcome, PlanSummary } from "../../../contract/api/plans/views.ts";
 import { shortCommit } from "../../../contract/commit.ts";
-import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
+import { FINAL_PLAN_STATES, PlanState, stateWord } from "../../../contract/plan-state.ts";
 import { formatDiagnostic } from "../../../model/diagnostic.ts";
 import { grouped } from "../../../model/grouped.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
@@ -219,8 +219,7 @@ function headlineOf(facts: PlanFacts): string {
   if (sentBy !== undefined) return `Applied by the later ${namesText(sentBy.map((each) => `plan ${each}`))}`;
   const step = awaitedStep(facts.procedure);
   if (step !== undefined) return `Plan ${plan} waits at ${step}`;
-  const status = state === PlanState.held ? "scheduled" : state;
-  if (late === undefined) return `Plan ${plan} is ${status}${stateDetail(facts)}`;
+  if (late === undefined) return `Plan ${plan} is ${stateWord(state)}${stateDetail(facts)}`;
   const subject = facts.unsent ? "No device has the change yet; it" : `Plan ${plan}`;
   return `${subject} is pending on ${deviceRanges(late)}`;
 }

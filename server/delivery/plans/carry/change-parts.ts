@@ -4,7 +4,12 @@
  */
 import { entriesFor } from "../../../../graph/documents/shared-documents.ts";
 import type { StateTerms } from "../../../../plan/documents/health-check.ts";
-import type { AffectedService, PlanHeader, PlanSection } from "../../../../plan/documents/plan-document.ts";
+import {
+  type AffectedService,
+  type PlanHeader,
+  type PlanSection,
+  computedEffects,
+} from "../../../../plan/documents/plan-document.ts";
 import { withoutMarks } from "../../../../plan/review/services/inherited.ts";
 import type { DeviceWrites, RevisionBody } from "../../../../services/desired-state.ts";
 import type { CacheKind } from "../../../base/caches.ts";
@@ -151,7 +156,8 @@ export async function readPart(
 ): Promise<DevicePart> {
   const derived = ["goalBefore", "goalAfter", "observation", "expectedState", "profile", "deletedPrefixes"] as const;
   const state = section.state && withoutCountsOnly(section.state);
-  const change = { ...without(section, derived), state, effects: computedEffects(section) };
+  const effects = computedEffects(section.effects);
+  const change = { ...without(section, derived), state, effects: effects.length === 0 ? undefined : effects };
   const findings = section.findings.filter(concernsChange).map(withoutCause);
   return {
     name: section.name,
@@ -160,12 +166,6 @@ export async function readPart(
     isPredicted: followsWrites(await schemaOf(section.moduleSet), section, writes),
     risks: risksOf(section),
   };
-}
-
-/** Which effects Tenure cannot compute depends on its release, and not on the change. */
-function computedEffects({ effects = [] }: PlanSection): PlanSection["effects"] {
-  const computed = effects.filter(({ kind }) => kind !== "unknown");
-  return computed.length === 0 ? undefined : computed;
 }
 
 /** It describes the platform, and plans of format version 16 lack it. */

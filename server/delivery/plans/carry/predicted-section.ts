@@ -4,7 +4,7 @@ import { isWithin, listPathText } from "../../../../model/path.ts";
 import type { Schema } from "../../../../model/schema.ts";
 import { operationChanges } from "../../../../plan/approval/node-changes.ts";
 import { operationsFromDocuments } from "../../../../plan/documents/operation-json.ts";
-import type { PlanSection } from "../../../../plan/documents/plan-document.ts";
+import { type PlanSection, computedEffects } from "../../../../plan/documents/plan-document.ts";
 import type { DeviceWrites } from "../../../../services/desired-state.ts";
 
 const RISKY_CLASSES = ["management-path", "whole-device", "session-reset"] as const;
@@ -22,11 +22,11 @@ export function followsWrites(schema: Schema, section: PlanSection, writes: Devi
 }
 
 /** What a review warns of besides the operations. */
-export function risksOf({ effects = [], impact, cli, credentials, findings }: PlanSection): readonly string[] {
+export function risksOf({ effects, impact, cli, credentials, findings }: PlanSection): readonly string[] {
   const breaksRule = findings.some(({ kind }) => kind === "validation");
   const deletesUnmanaged = findings.some((each) => each.kind === "unmanaged" && each.effect === "deleted");
   return [
-    ...effects.filter(({ kind }) => kind !== "unknown").map(({ message }) => message),
+    ...computedEffects(effects).map(({ message }) => message),
     ...RISKY_CLASSES.filter((name) => (impact[name] ?? 0) > 0),
     ...(cli?.unsure ?? []),
     ...(credentials === undefined ? [] : ["credentials"]),

@@ -1,6 +1,6 @@
 /** What `tenure status` shows of the changes that are not applied yet. */
 import type { OwedView, SpoiledView } from "../../../../contract/api/system/views.ts";
-import { PlanState } from "../../../../contract/plan-state.ts";
+import { PlanState, stateWord } from "../../../../contract/plan-state.ts";
 import type { PlanView } from "../../../../graph/plans/plan-view.ts";
 import { type ChangePlan, currentPlan, isApproved, isUndecided } from "../../../../plan/lifecycle/change.ts";
 import { type LateDevice, lateDevices, untilText } from "../../../../plan/lifecycle/late-devices.ts";
@@ -88,7 +88,7 @@ export async function progressOf(
         plan.state === PlanState.waiting
           ? awaitedTurn(change, partial, plan, situation)
           : await waitsFor(context, await findPlan(context.store, plan.id));
-      const message = `plan ${plan.id} is ${plan.state === PlanState.held ? "scheduled" : plan.state}`;
+      const message = `plan ${plan.id} is ${stateWord(plan.state)}`;
       return { state: "waiting", message: awaited === undefined ? message : `${message} for ${awaited}` };
     }
     case "needs-approval":

@@ -1,6 +1,7 @@
 /** Guards that read only a plan's sections and options. Neither can change, so they are asked once. */
 import { testRefusal } from "../../../../plan/device-test/terms.ts";
 import { unguardedManagementRefusal } from "../../../../plan/text/write-text.ts";
+import { computedEffects } from "../../../../plan/documents/plan-document.ts";
 import { RefusedError } from "../../../base/refused-error.ts";
 import type { ServerContext } from "../../../inventory/server-context.ts";
 import type { PlannedChange } from "../pending-change.ts";
@@ -18,7 +19,7 @@ export async function refuseUnsafeTest(context: ServerContext, { request, sectio
   const { port } = request.options.test;
   for (const { name, section } of sections) {
     const stored = await storedSection(context.store, section);
-    const known = stored.effects?.filter(({ kind }) => kind !== "unknown");
+    const known = computedEffects(stored.effects);
     const refusal =
       port === undefined ? testRefusal(name, stored.operations, known) : await portTestRefusal(context, stored, port);
     if (refusal !== undefined) throw new RefusedError(refusal, []);

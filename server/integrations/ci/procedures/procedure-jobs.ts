@@ -1,6 +1,6 @@
 /** The apply jobs of procedures. They never expire, so they record which procedures of a repository have run. */
 import type { CiProcedure } from "../../../../contract/api/ci/requests.ts";
-import { PlanState } from "../../../../contract/plan-state.ts";
+import { PlanState, stateWord } from "../../../../contract/plan-state.ts";
 import type { PlanView } from "../../../../graph/reads.ts";
 import { jsonDigest } from "../../../base/json-digest.ts";
 import { unlessPruned } from "../../../base/stored/stored-plan.ts";
@@ -49,6 +49,6 @@ export async function attemptOf({ store }: CiContext, job: CiJob): Promise<Attem
 
 /** Such as `plan p-7k2m4xqa, which is applied`. */
 export function attemptText({ job, view }: Attempt): string {
-  if (view !== undefined) return `plan ${view.plan.plan}, which is ${view.state === "held" ? "scheduled" : view.state}`;
+  if (view !== undefined) return `plan ${view.plan.plan}, which is ${stateWord(view.state)}`;
   return job.result?.kind === "planned" ? `plan ${job.result.plan ?? ""}` : `job ${job.id}`;
 }
