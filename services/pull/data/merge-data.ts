@@ -12,6 +12,7 @@ import {
   type DataMap,
   type Field,
   type FieldPath,
+  dataKey,
   interleaved,
   isList,
   isMap,
@@ -20,7 +21,7 @@ import {
   present,
   withMembers,
 } from "./document-data.ts";
-import { pairByIdentity, pairItems } from "./pair-items.ts";
+import { isAnonymous, pairByIdentity, pairItems } from "./pair-items.ts";
 
 export interface Versions<T = Field> {
   readonly base: T;
@@ -66,19 +67,26 @@ function mergeLists(lists: Versions<readonly Data[]>, resolve: Resolver, path: F
   const isReordered = (items: readonly Item[]): boolean => !hasSameOrder(base, items);
   if (isReordered(file) && isReordered(desired) && !hasSameOrder(file, desired)) return resolve({ ...lists, path });
   const order = isReordered(desired) ? interleaved(desired, file) : interleaved(file, desired);
-  return order.flatMap((item, at) => present(mergeData(item, resolve, [...path, at])));
+  return order.flatMap((item, at) => present(mergeItem(item, resolve, [...path, at])));
+}
+
+/** An item that is known only by its place may have been replaced by another, so it is never merged by fields. */
+function mergeItem(item: Item, resolve: Resolver, path: FieldPath): Field {
+  const versions = new Set([item.base, item.file, item.desired].map(dataKey));
+  const isDoubtful = isAnonymous(item.base) && versions.size === 3;
+  return isDoubtful ? resolve({ ...item, path }) : mergeData(item, resolve, path);
 }
 
 function itemsOf({ base, file, desired }: Versions<readonly Data[]>): Versions<readonly Item[]> {
   const old = base.map((value): Item => ({ base: value, file: undefined, desired: undefined }));
-  const itemsIn = (side: "file" | "desired", list: readonly Data[]): Item[] =>
-    pairItems(base, list).map((from, at) => {
+  const itemsIn = (side: "file" | "desired", list: readonly Data[], rival: readonly Data[]): Item[] =>
+    pairItems(base, list, rival).map((from, at) => {
       const item = old[from ?? -1] ?? { base: undefined, file: undefined, desired: undefined };
       item[side] = list[at];
       return item;
     });
-  const inFile = itemsIn("file", file);
-  const inDesired = itemsIn("desired", desired);
+  const inFile = itemsIn("file", file, desired);
+  const inDesired = itemsIn("desired", desired, file);
   return { base: old, file: inFile, desired: withCommonAdditions(inFile, inDesired) };
 }
 

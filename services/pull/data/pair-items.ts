@@ -7,18 +7,30 @@
  *     result   [undefined, 0, 1, 2]
  */
 import { grouped } from "../../../model/grouped.ts";
-import { type Data, dataKey, isMap, member } from "./document-data.ts";
+import { type Data, type Field, dataKey, isMap, member } from "./document-data.ts";
 
 /** For each item of the second list, the index of its version in the first. */
 export type Pairs = readonly (number | undefined)[];
 
 const IDENTIFYING = ["path", "name", "sequence", "id", "address", "prefix", "interface"];
+/** The entry of a Native document starts with its key, which each model names in its own way. */
+const KEY_NAME = /(?:^|-)(?:id|name|index|seq|sequence|number|key|address|prefix)$/u;
 
-/** Items that have different identifying fields are never paired. */
-export function pairItems(before: readonly Data[], after: readonly Data[]): Pairs {
-  const isAnonymous = (item: Data | undefined): boolean => item !== undefined && identityOf(item) === undefined;
+/**
+ * Items that have different identifying fields are never paired. Neither is a new item that `rival`, another version of
+ * the list, has too.
+ */
+export function pairItems(before: readonly Data[], after: readonly Data[], rival: readonly Data[]): Pairs {
+  const common = new Set(rival.map(dataKey));
   const pairs = pairByIdentity(before, after);
-  return pairByPlace(pairs, (from, to) => isAnonymous(before[from]) && isAnonymous(after[to]));
+  return pairByPlace(
+    pairs,
+    (from, to) => isAnonymous(before[from]) && isAnonymous(after[to]) && !common.has(dataKey(after[to])),
+  );
+}
+
+export function isAnonymous(item: Field): boolean {
+  return item !== undefined && identityOf(item) === undefined;
 }
 
 export function pairByIdentity(before: readonly Data[], after: readonly Data[]): Pairs {
@@ -53,6 +65,9 @@ export function pairByPlace(pairs: Pairs, mayPair: (from: number, to: number) =>
 }
 
 function identityOf(item: Data): string | undefined {
-  const field = isMap(item) ? IDENTIFYING.find((key) => member(item, key) !== undefined) : undefined;
+  if (!isMap(item)) return undefined;
+  const [first = ""] = Object.keys(item);
+  const known = IDENTIFYING.find((key) => member(item, key) !== undefined);
+  const field = known ?? (KEY_NAME.test(first) ? first : undefined);
   return field && `${field} ${dataKey(member(item, field))}`;
 }

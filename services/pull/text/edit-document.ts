@@ -177,8 +177,7 @@ function editBlock(source: Source, { written, wanted }: Collection, depth: numbe
 function rewritten({ text }: Source, { key, value, written }: Wanted, lineBreak: string, depth: number): string {
   const [first = "", ...rest] =
     key === undefined ? blockLines([withBlocks(value)], depth) : memberLines(key, withBlocks(value), depth);
-  const comment = written === undefined ? "" : text.slice(written.end, lineEnd(text, written.end));
-  return [first + comment, ...rest].join(lineBreak).replace(/ +(?=\r?\n)/gu, "");
+  return [first + restOfLine(text, written), ...rest].join(lineBreak).replace(/ +(?=\r?\n)/gu, "");
 }
 
 /** Each member keeps the separator after it, which may hold its comment. */
@@ -190,12 +189,25 @@ function editFlow(source: Source, { written, wanted }: Collection, depth: number
   const separators = new Map(
     written.slice(1).map((next, at) => [written[at], text.slice(written[at]?.end, next.start)]),
   );
+  const tail = LINE_TAIL.exec(restOfLine(text, written.at(-1)));
+  const [lastTail = "", comma = "", comment] = tail ?? [];
+  if (comment !== undefined) separators.set(written.at(-1), `,${comment}${newline}${" ".repeat(column)}`);
   const members = wanted.map((each, at) => {
     const label = each.key === undefined ? "" : `${inlineText(source, each.key)}: `;
     const own = editedMember(source, each, each.written?.end ?? 0, depth) ?? label + inlineText(source, each.value);
     return at === wanted.length - 1 ? own : own + (separators.get(each.written) ?? usual);
   });
-  return { start, end: written.at(-1)?.end ?? start, text: members.join("") };
+  // If the bracket is on a later line, the new last member keeps its comment too.
+  const lastComment = tail && LINE_TAIL.exec(restOfLine(text, wanted.at(-1)?.written))?.[2];
+  const end = (written.at(-1)?.end ?? start) + lastTail.length;
+  return { start, end, text: members.join("") + comma + (lastComment ?? "") };
+}
+
+/** The comma and the comment after the last value of a line. */
+const LINE_TAIL = /^([ \t]*,)?(?:([ \t]+#.*)|[ \t]*)$/u;
+
+function restOfLine(text: string, written: Written | undefined): string {
+  return written === undefined ? "" : text.slice(written.end, lineEnd(text, written.end));
 }
 
 function columnOf(text: string, offset: number): number {

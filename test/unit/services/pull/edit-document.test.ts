@@ -21,6 +21,8 @@ test.each([
   ],
   ["a flow list keeps its spacing", "l: [ 10,20 ]\n", "l: [ 10,20, 30 ]\n"],
   ["a flow list on several lines", "l: [\n  1, # one\n  3\n]\n", "l: [\n  1, # one\n  2,\n  3\n]\n"],
+  ["the last item of a flow list keeps its comment", "l: [\n  1 # one\n]\n", "l: [\n  1, # one\n  2\n]\n"],
+  ["a flow list loses its last item", "l: [\n  1, # one\n  2, # two\n]\n", "l: [\n  1, # one\n]\n"],
   ["a flow map loses a member", "m: { a: 1, b: 2, c: 3 }\n", "m: { a: 1, c: 3 }\n"],
   ["a list becomes empty", "l:\n  - 1\nz: 1\n", "l: []\nz: 1\n"],
   ["a block of text", "t: |\n  one\n  two\nz: 1\n", "t: |\n  one\n\n  three\nz: 1\n"],
