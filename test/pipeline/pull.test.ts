@@ -176,6 +176,40 @@ test("a document keeps its selector and its expressions", async () => {
   await net.expectSettled("c");
 });
 
+test("a document with a selector gets what all its devices have, and no value of one", async () => {
+  const net = await Network.of("s", ["s1", "s2"]);
+  const spec = { name: PORT, description: "desk" };
+  await net.write("desk.yaml", { kind: "Interface", name: "s-desk", targets: ["net=s"], spec });
+  await net.put("--origin", "net/s");
+  await net.pull();
+  expect(net.texts()["desk.yaml"]).toMatch(/vlan: 99/u);
+  await net.expectSettled("s");
+
+  for (const device of ["s1", "s2"]) await net.drift(device, `interface ${PORT}`, `description desk of ${device}`);
+  await net.pull();
+  const [shared, ...copies] = net.texts()["desk.yaml"]!.split("---\n");
+  expect(shared).toMatch(/when: "device != 's1' && device != 's2'"\n[^]*description: desk\n/u);
+  expect(copies.join("")).toMatch(/desk of s1[^]*desk of s2/u);
+  await net.expectSettled("s");
+});
+
+test("a value that is added to the object of a loop is named", async () => {
+  const net = await Network.of("v", ["v1"]);
+  const spec = { name: "${port}", description: "desk" };
+  await net.write("desks.yaml", {
+    kind: "Interface",
+    name: "v-desks",
+    targets: ["v1"],
+    for: `port in ["${PORT}"]`,
+    spec,
+  });
+  await net.put("--origin", "net/v");
+  await net.pull();
+  await net.drift("v1", `interface ${PORT}`, "spanning-tree portfast");
+  const { output } = await net.pull(3);
+  expect(output).toMatch(/Not pulled\n {2}service v-desks: v1 has .*portfast.*, which it does not state/u);
+});
+
 test("edits that are not applied yet are merged, or named as conflicts", async () => {
   const net = await Network.adopted("d", ["d1"]);
   net.edit("devices/d1.yaml", /^ {2}switchport: .*vlan: 99 \}$/mu, "$&\n  description: next week");

@@ -1,5 +1,6 @@
 /** Finds the changes that make the stored documents of a directory state a desired state. None is verified yet. */
 import { appendTo, getOrCreate } from "../../../model/grouped.ts";
+import { sortNaturally } from "../../../model/natural-order.ts";
 import type { DeviceId, ServiceState } from "../../desired-state.ts";
 import { isPort } from "../../discovery/file-places.ts";
 import type { RestNode } from "../../discovery/findings.ts";
@@ -92,6 +93,8 @@ class Proposer {
     for (const each of reading.added) if (!(await this.#joins(id, each))) proved.push(each.document);
     this.#added.push({ device, proved, skipped: [] });
     if (reading.rest.length > 0) this.#rests.push({ device, rest: reading.rest });
+    // The verification of a load names exactly what the files would lack of it.
+    if (this.#sources.before === undefined) this.#notes.push(...reading.unstated);
     if (reading.obstacle !== undefined)
       this.#notes.push({ reason: "differs", subject: device, message: reading.obstacle });
   }
@@ -131,7 +134,8 @@ class Proposer {
 
   #combined(service: ServiceState, stored: DataMap, byDevice: ReadonlyMap<DeviceId, readonly Wording[]>): Outcome[] {
     const withObject = service.targets.filter((id) => resourcesOn(service.details, id).length > 0);
-    const devices = [...new Set([...withObject, ...byDevice.keys()])].flatMap((id) => this.#devices.get(id) ?? []);
+    const known = [...new Set([...withObject, ...byDevice.keys()])].flatMap((id) => this.#devices.get(id) ?? []);
+    const devices = sortNaturally(known, ({ name }) => name);
     const overridden = new Set(overridesOf(service).map(({ device }) => device));
     return [0, 1, 2].map((rank) => {
       const all = devices.map((device) => {

@@ -9,7 +9,7 @@
 import { grouped } from "../../../model/grouped.ts";
 import { isConfigured } from "../../../model/item.ts";
 import { NATIVE } from "../../../resources/kinds/native.ts";
-import type { ServiceState } from "../../desired-state.ts";
+import type { ServiceLink, ServiceState } from "../../desired-state.ts";
 import { configValues } from "../../discovery/config-values.ts";
 import { discoverDevice } from "../../discovery/discover-device.ts";
 import { type Findings, type Proved, type RestNode, subjectText } from "../../discovery/findings.ts";
@@ -23,9 +23,11 @@ import { waitingDevices } from "../../resources/conditions.ts";
 import { objectKey } from "../../resources/predecessors.ts";
 import { idsOf, statedBridges } from "../../resources/stated-bridges.ts";
 import { type DataMap, member, writtenData } from "../data/document-data.ts";
-import type { PullSources } from "../pull-sources.ts";
+import type { PullNote, PullSources } from "../pull-sources.ts";
 import { objectsOf } from "./document-output.ts";
+import { partnerFinder } from "./native-partners.ts";
 import { rereadNative } from "./reread-native.ts";
+import { isEdited, unstatedEdits } from "./unstated-edits.ts";
 import { type DeviceContext, closestDocument, wordingsOf } from "./wordings.ts";
 
 /** Undefined: the document leaves the device. */
@@ -49,6 +51,8 @@ export interface DeviceReading {
   readonly rest: readonly RestNode[];
   /** Why no document can be written for the device. */
   readonly obstacle?: string | undefined;
+  /** Names the edits in objects whose documents cannot be reworded. */
+  readonly unstated: readonly PullNote[];
 }
 
 export interface ReadingSources extends Pick<PullSources, "providerConfigs" | "breathe" | "frozen"> {
@@ -89,27 +93,35 @@ export async function readDevice(
     if (found?.document.tenant !== undefined) tenants.set(service.name, found.document.tenant);
     if (found !== undefined)
       wordings.set(service.name, await wordingsOf(stored, found.data, familyOn(service, target), context));
-    else if (each.object.kind === NATIVE && isOverridden(service, target)) {
-      const reread = rereadNative(stored, service.name, target);
-      wordings.set(service.name, [reread && (await closestDocument(stored, reread, context)), reread]);
-    }
+    else if (each.object.kind === NATIVE && isOverridden(service, target))
+      wordings.set(service.name, await rereadWordings(stored, rereadNative(stored, service.name, target), context));
   }
   const obstacle = findings.skipped.find(({ kind, name }) => kind === "" && name === "")?.message;
-  return { wordings, added, tenants, rest: findings.share?.rest ?? [], obstacle };
+  const rest = findings.share?.rest ?? [];
+  const fixed = services.filter((each) => !own.some(({ service }) => service === each) && !isOverridden(each, target));
+  return { wordings, added, tenants, rest, obstacle, unstated: unstatedEdits(target, rest, fixed) };
+}
+
+async function rereadWordings(stored: DataMap, reread: Wording, context: DeviceContext): Promise<readonly Wording[]> {
+  if (reread === undefined) return [undefined];
+  const closest = await closestDocument(stored, reread, context);
+  return closest === undefined ? [stored] : [closest, reread];
 }
 
 function isOverridden(service: ServiceState, { id }: DiscoveryTarget): boolean {
   return overridesOf(service).some(({ device }) => device === id);
 }
 
-/** An adopted resource only depends on many of the nodes that it would create. */
+/**
+ * An adopted resource only depends on many of the nodes that it would create. It also depends on the objects that it
+ * refers to, so an edited node counts as stated only if a service owns it.
+ */
 function hasUnstatedValue(target: DiscoveryTarget): boolean {
   const { desired, schema, services } = target;
   const resources = new Set(services.flatMap(({ name, isResource: isDocument }) => (isDocument ? name : [])));
-  const links = desired.links.filter(
-    ({ relation, service, absent }) => absent !== true && (relation === "owns" || resources.has(service)),
-  );
-  const stated = new Set(links.map(({ path }) => path));
+  const states = ({ relation, service, path }: ServiceLink): boolean =>
+    relation === "owns" || (resources.has(service) && !isEdited(desired.items.get(path)));
+  const stated = new Set(desired.links.flatMap((link) => (link.absent !== true && states(link) ? link.path : [])));
   const schemaOf = schemaFinder(schema);
   const items = [...desired.items.values()].map(({ item }) => item);
   const open = [...configValues(items, schemaOf).keys()].filter((path) => !stated.has(path));
@@ -153,9 +165,11 @@ async function pairDocuments(own: readonly Own[], target: DiscoveryTarget, sourc
   const bySubject = new Map(
     [...open].flatMap((each) => (each.document.obstacles ? [[subjectText(each.document), each]] : [])),
   );
+  const nativePartner = partnerFinder([...open], target);
   const pairs = new Map<Own, Discovered>();
   for (const each of own) {
-    const found = byKey.get(objectKey(each.object)) ?? bySubject.get(subjectOf(each.object));
+    const same = byKey.get(objectKey(each.object)) ?? bySubject.get(subjectOf(each.object));
+    const found = each.object.kind === NATIVE ? nativePartner(await sources.storedData(each.service), same) : same;
     if (found !== undefined && open.delete(found)) pairs.set(each, found);
   }
   const unpaired = own.filter((each) => !pairs.has(each));
@@ -201,6 +215,6 @@ function trialContext(target: DiscoveryTarget, own: readonly Own[], sources: Rea
   return { ...sources, target: { ...target, desired } };
 }
 
-export function familyOn({ details }: ServiceState, { id }: DiscoveryTarget): string {
+function familyOn({ details }: ServiceState, { id }: DiscoveryTarget): string {
   return details?.resources?.find(({ device }) => device === id)?.family ?? "";
 }

@@ -8,7 +8,7 @@ import { schemaFinder } from "../../discovery/schema-finder.ts";
 import type { DiscoveryTarget } from "../../discovery/trials.ts";
 import { withheldFinder } from "../../discovery/withheld-nodes.ts";
 import { SubmissionView } from "../../resources/desired-view.ts";
-import { type Data, type DataMap, type Field, isList, member, textMember } from "../data/document-data.ts";
+import { type Data, type DataMap, isList, member, textMember } from "../data/document-data.ts";
 
 /** With the present values of the service's own nodes. An exclusive document gets all nodes. Undefined if none is left. */
 export function rereadNative(stored: DataMap, service: string, target: DiscoveryTarget): DataMap | undefined {
@@ -17,7 +17,7 @@ export function rereadNative(stored: DataMap, service: string, target: Discovery
   const withheld = withheldFinder(target, schemaFinder(schema));
   const isExclusive = member(stored, "exclusive") === true;
   const isOmitted = (path: string): boolean => !own.has(path) && (!isExclusive || withheld(path) !== undefined);
-  const root = new ConfigNode(newMapping({ schema, desired: new SubmissionView(schema, desired) }, true));
+  const root = configRoot(target);
   const reread = (subtree: Data): readonly Data[] => {
     const path = textMember(subtree, "path");
     const { node, member: entry } = path.includes("${") ? {} : locate(root, path, "");
@@ -26,7 +26,16 @@ export function rereadNative(stored: DataMap, service: string, target: Discovery
     const read = nativeSubtree(node, { schema, isSecret, isOmitted });
     return read === undefined ? [] : [{ ...(escapedSpec(read) as DataMap), path }];
   };
-  const written: Field = member(member(stored, "spec"), "subtrees");
-  const subtrees = (isList(written) ? written : []).flatMap(reread);
+  const subtrees = subtreesOf(stored).flatMap(reread);
   return subtrees.length === 0 ? undefined : { ...stored, spec: { subtrees } };
+}
+
+export function configRoot({ schema, desired }: DiscoveryTarget): ConfigNode {
+  return new ConfigNode(newMapping({ schema, desired: new SubmissionView(schema, desired) }, true));
+}
+
+/** Empty for a document of another kind. */
+export function subtreesOf(document: DataMap): readonly Data[] {
+  const written = member(member(document, "spec"), "subtrees");
+  return isList(written) ? written : [];
 }

@@ -6,12 +6,24 @@
  *     [sw1, sw2]          mtu 9000    mtu 9000    the document gets mtu 9000
  *     [sw1, sw2]          unchanged   mtu 9000    targets [sw1], and a copy NAME-sw2
  *     [role=access]       unchanged   gone        when: device != "sw2", because no selector excludes a name
+ *     [role=access]       mtu 3000    mtu 9000    two copies, because a later device must get neither value
  */
 import { isSelector, selects } from "../../../model/device-selector.ts";
 import { grouped } from "../../../model/grouped.ts";
 import { sortNaturally } from "../../../model/natural-order.ts";
 import { slug } from "../../discovery/file-places.ts";
-import { type DataMap, dataKey, interleaved, isList, member, textMember, withMembers } from "../data/document-data.ts";
+import {
+  type DataMap,
+  type Field,
+  dataKey,
+  interleaved,
+  isList,
+  isMap,
+  isSameData,
+  member,
+  textMember,
+  withMembers,
+} from "../data/document-data.ts";
 import type { PullDevice } from "../pull-sources.ts";
 import type { Outcome } from "./document-change.ts";
 import type { Wording } from "./read-device.ts";
@@ -29,16 +41,35 @@ const NAME_LENGTH = 63;
 /** `all` has each device on which the document has an object. */
 export function combined(stored: DataMap, all: readonly DeviceWording[], taken: ReadonlySet<string>): Outcome {
   const staying = all.filter(({ wording }) => wording !== undefined);
+  if (staying.length === 0) return { document: undefined, splits: [] };
   const groups = grouped(staying, ({ wording }) => dataKey(wording));
   const intact = (group: readonly DeviceWording[]): number => group.filter((each) => !each.isOverridden).length;
-  const [largest] = [...groups.values()].sort((a, b) => intact(b) - intact(a) || b.length - a.length);
-  const kept = groups.get(dataKey(stored)) ?? largest ?? [];
-  const document = kept[0]?.wording;
-  if (document === undefined) return { document, splits: [] };
+  const ranked = [...groups.values()].sort((a, b) => intact(b) - intact(a) || b.length - a.length);
+  const kept = groups.get(dataKey(stored)) ?? ranked.find(([first]) => mayReplace(stored, first, staying)) ?? [];
+  const document = kept[0]?.wording ?? stored;
   const leaving = all.flatMap((each) => (kept.includes(each) || each.isNew ? [] : each.device));
   const joining = kept.flatMap(({ device, isNew }) => (isNew ? device.name : []));
   const splits = [...groups.values()].filter((group) => group !== kept).map((group) => copyFor(group, taken));
   return { document: withTargets(document, leaving, joining), splits };
+}
+
+/** A selector also covers the devices that come later, so its document never gets a value that is one device's own. */
+function mayReplace(stored: DataMap, own: DeviceWording | undefined, all: readonly DeviceWording[]): boolean {
+  const targets = member(stored, "targets");
+  const hasOnlyNames = isList(targets) && !targets.some((each) => typeof each === "string" && isSelector(each));
+  const others = all.filter((each) => each !== own).map(({ wording }) => wording);
+  return hasOnlyNames || isCommonChange(stored, own?.wording, others);
+}
+
+/** Whether the others agree with each value that differs from the stored one. Without others, no field may be new. */
+function isCommonChange(stored: Field, next: Field, others: readonly Field[]): boolean {
+  if (isSameData(stored, next)) return true;
+  if (!isMap(stored) || !isMap(next))
+    return others.length === 0 ? stored !== undefined : others.every((each) => isSameData(each, next));
+  return Object.keys({ ...stored, ...next }).every((key) => {
+    const theirs = others.map((each) => member(each, key));
+    return isCommonChange(member(stored, key), member(next, key), theirs);
+  });
 }
 
 function withTargets(document: DataMap, leaving: readonly PullDevice[], joining: readonly string[]): DataMap {

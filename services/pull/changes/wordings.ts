@@ -5,6 +5,7 @@ import {
   type DataMap,
   type Field,
   dataKey,
+  hasExpression,
   interleaved,
   isMap,
   isSameData,
@@ -21,7 +22,7 @@ export interface DeviceContext extends ProofOptions {
 /** They say how to create the object, so they have no effect on a device that has it. */
 const CONVENTIONS = ["layout", "notation"];
 
-/** Two compilations each. Beyond that, the rest of a document gets the discovered wording. */
+/** Two compilations each. Beyond that, the rest of a document without expressions gets the discovered wording. */
 const MAX_TRIALS = 100;
 
 /** The best first. Only a put can tell whether the secrets of the document are still those of the device. */
@@ -33,9 +34,10 @@ export async function wordingsOf(
 ): Promise<readonly DataMap[]> {
   const wanted = withDiscovered(stored, discovered, family);
   const closest = await closestDocument(stored, wanted, context);
+  if (closest === undefined) return [stored];
   const isChanged = !isSameData(closest, stored);
   const conventions = CONVENTIONS.filter((key) => {
-    const isComputed = dataKey(member(stored, key)).includes("${");
+    const isComputed = hasExpression(member(stored, key));
     return !isComputed && (isChanged || member(discovered, key) !== undefined);
   });
   const best = withMembers(closest, Object.fromEntries(conventions.map((key) => [key, member(wanted, key)])));
@@ -43,7 +45,12 @@ export async function wordingsOf(
   return [best, withSecrets(best) as DataMap, plain];
 }
 
-export async function closestDocument(written: DataMap, wanted: DataMap, context: DeviceContext): Promise<DataMap> {
+/** Undefined if the trials do not suffice to keep the expressions. */
+export async function closestDocument(
+  written: DataMap,
+  wanted: DataMap,
+  context: DeviceContext,
+): Promise<DataMap | undefined> {
   if (isSameData(written, wanted)) return written;
   const hasSameOutput = await sameOutputTest(wanted, context.target, context);
   let trials = 0;
@@ -52,7 +59,8 @@ export async function closestDocument(written: DataMap, wanted: DataMap, context
     (statesVrf(document) || !statesVrf(wanted)) &&
     ++trials <= MAX_TRIALS &&
     (await hasSameOutput(document));
-  return (await closestWording(written, wanted, fits)) as DataMap;
+  const closest = (await closestWording(written, wanted, fits)) as DataMap;
+  return trials > MAX_TRIALS && hasExpression(written) ? undefined : closest;
 }
 
 /** Without `vrf`, an interface stays in the VRF that it is in, so no compilation on this device shows that it is missing. */
@@ -61,7 +69,7 @@ function statesVrf(document: DataMap): boolean {
 }
 
 /** The stored document keeps its name, targets and settings, and its sections for other families. */
-export function withDiscovered(stored: DataMap, discovered: DataMap, family: string): DataMap {
+function withDiscovered(stored: DataMap, discovered: DataMap, family: string): DataMap {
   const isSameKind = member(stored, "kind") === member(discovered, "kind");
   const sections = ["native", ...CONVENTIONS].map((key) => {
     const written = member(stored, key);

@@ -9,6 +9,7 @@ import {
   type Data,
   type DataMap,
   type Field,
+  hasExpression,
   interleaved,
   isList,
   isMap,
@@ -41,7 +42,35 @@ async function closestMap(written: DataMap, wanted: DataMap, fits: Fits): Promis
   return withMembers({}, Object.fromEntries(keys.map((key) => [key, member(result, key)])));
 }
 
+/** Only a trial shows what an expression gives. Few trials find the unchanged start and end of a long list. */
 async function closestList(written: readonly Data[], wanted: readonly Data[], fits: Fits): Promise<readonly Data[]> {
+  if (!hasExpression(written)) return closestItems(written, wanted, fits);
+  const shortest = Math.min(written.length, wanted.length);
+  const head = await largestCount(shortest, (count) => fits([...written.slice(0, count), ...wanted.slice(count)]));
+  const between = (list: readonly Data[], count: number): readonly Data[] => list.slice(head, list.length - count);
+  const around = (items: readonly Data[], count: number): readonly Data[] => [
+    ...written.slice(0, head),
+    ...items,
+    ...written.slice(written.length - count),
+  ];
+  const tail = await largestCount(shortest - head, (count) => fits(around(between(wanted, count), count)));
+  const fitsBetween: Fits = (items) => fits(around(isList(items) ? items : [], tail));
+  return around(await closestItems(between(written, tail), between(wanted, tail), fitsBetween), tail);
+}
+
+/** A binary search for the largest count up to `limit` that holds. Zero always does. */
+async function largestCount(limit: number, holds: (count: number) => Promise<boolean>): Promise<number> {
+  let low = 0;
+  let high = limit;
+  while (low < high) {
+    const middle = Math.ceil((low + high) / 2);
+    if (await holds(middle)) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}
+
+async function closestItems(written: readonly Data[], wanted: readonly Data[], fits: Fits): Promise<readonly Data[]> {
   const known = withPartialItems(pairByIdentity(written, wanted), written, wanted);
   // One trial decides for all items that only lack fields, such as the numbers of a filter's entries.
   const shortened = wanted.map((item, at) => shorterOf(written[known[at] ?? -1], item));
@@ -81,7 +110,7 @@ function withPartialItems(pairs: Pairs, written: readonly Data[], wanted: readon
 /** Pairs the items that have expressions with the values that these give. */
 async function withEquivalents(pairs: Pairs, written: readonly Data[], fitsAt: (at: number) => Fits): Promise<Pairs> {
   const result = [...pairs];
-  const open = [...unpaired(written, pairs)].filter((from) => JSON.stringify(written[from]).includes("${"));
+  const open = [...unpaired(written, pairs)].filter((from) => hasExpression(written[from]));
   for (const from of open)
     for (const [at, known] of result.entries()) {
       if (known !== undefined || !(await fitsAt(at)(written[from]))) continue;

@@ -91,6 +91,10 @@ export function isSameData(a: Field, b: Field): boolean {
   return a === b || dataKey(a) === dataKey(b);
 }
 
+export function hasExpression(value: Field): boolean {
+  return dataKey(value).includes("${");
+}
+
 /** `kept` in its order, with each other element of `next` after the one that precedes it there. */
 export function interleaved<T>(kept: readonly T[], next: readonly T[]): readonly T[] {
   const known = new Set(kept);

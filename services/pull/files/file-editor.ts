@@ -168,7 +168,7 @@ export class FileEditor {
     const file = this.#directory.dataOf(document);
     const content = ["kind", "spec", "native"].map((key) => [key, member(discovered, key)] as const);
     const wanted = withMembers(file, Object.fromEntries(content));
-    const desired = await closestDocument(file, wanted, { ...this.#sources, target });
+    const desired = (await closestDocument(file, wanted, { ...this.#sources, target })) ?? wanted;
     if (isSameData(desired, file)) return;
     if (isSameData(member(file, "targets"), [target.device])) {
       this.#merge(document, { base: {}, file, desired }, true);

@@ -1,4 +1,5 @@
-/** The seeded property of the pull: an adopted device changes, its files are edited, and the five rules must hold. */
+/** The seeded property of the pull: an adopted device changes, its files are edited, and rules 1 to 4 must hold. */
+import { isDeepStrictEqual } from "node:util";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { mergeFindings } from "../../../services/discovery/merge-findings.ts";
@@ -105,6 +106,7 @@ class Story {
     )
       expect(addedLines(applied, pulled.after), `one line\n${context}`).toHaveLength(1);
     await this.#expectEditsKept(applied, pulled.after, context);
+    await this.#expectFieldsMerged(applied, pulled.after, context);
     await this.#expectRebuild(pulled.after, context);
 
     const drifted = lab.fork();
@@ -146,6 +148,31 @@ class Story {
     else expect(pulled.notes, context).toMatchObject([{ reason: "conflict", subject: `service ${name}` }]);
     expect(documentsOf(pulled.after).get(name), context).toContain("team: netops");
     expect((await pullInMemory(this.#lab, pulled.after, applied)).files, `a second pull\n${context}`).toEqual([]);
+  }
+
+  /** A document that the pull changes also has an edit of its spec. Each field keeps the edit, or gets the change. */
+  async #expectFieldsMerged(applied: Files, plain: Files, context: string): Promise<void> {
+    const after = documentsOf(plain);
+    const changed = [...documentsOf(applied)].filter(([name, text]) => (after.get(name) ?? text) !== text);
+    const [name, text] = changed.find(([, each]) => parse(each).kind !== "Native") ?? [];
+    if (name === undefined || text === undefined) return;
+    const base = parse(text);
+    const desired = parse(after.get(name)!);
+    const shape = shapeOf(base.kind, namesOn(this.#lab, base.spec), this.#limits.lacks);
+    const edits = drawEdits(base.kind, base.spec, shape, this.#random);
+    if (edits.length === 0 || desired.kind !== base.kind) return;
+    const file = this.#random.of(edits).spec;
+    const edited = replaced(applied, text, stringify({ ...base, spec: file }, { aliasDuplicateObjects: false }));
+    const pulled = await pullInMemory(this.#lab, edited, applied);
+    const merged = parse(documentsOf(pulled.after).get(name)!).spec;
+    const details = `${JSON.stringify([file, pulled.notes])}\n${context}`;
+    for (const field of Object.keys({ ...base.spec, ...file, ...desired.spec })) {
+      if (isDeepStrictEqual(base.spec[field], desired.spec[field])) expect(merged[field], details).toEqual(file[field]);
+      else if (isDeepStrictEqual(base.spec[field], file[field]))
+        expect(merged[field], details).toEqual(desired.spec[field]);
+      else if (pulled.notes.length === 0 && !isDeepStrictEqual(file[field], desired.spec[field]))
+        expect([file[field], desired.spec[field]], details).not.toContainEqual(merged[field]);
+    }
   }
 
   async #expectRebuild(files: Files, context: string): Promise<void> {

@@ -33,8 +33,7 @@ import { requestInMemory } from "../../../services/put/memory/request-in-memory.
 import type { PresentState } from "../../../services/put/present-state.ts";
 import type { PutRequest } from "../../../services/put/put-request.ts";
 import { type ProposedPut, compilePut, put } from "../../../services/put/put.ts";
-import { draftsOf } from "../../../services/ownership/draft/device-draft.ts";
-import { statusOf } from "../../../services/status.ts";
+import { observeChange } from "../../../services/ownership/observe-change.ts";
 import { acceptBody } from "../ownership-state.ts";
 import { valueOf } from "../results.ts";
 
@@ -139,15 +138,12 @@ export class ResourceLab {
 
   /** Like `acceptDrift`, and the services that it overrides become inconsistent. */
   acceptOverrides(running: ResourceLab): void {
-    this.acceptDrift(running);
-    const drafts = draftsOf(this.#state, new Map([["r1", this.#schema]]));
-    const statuses = [...this.#state.services.values()].map(({ name, status }) => ({
-      service: name,
-      status: statusOf(name, drafts, status, { kind: "observation" }),
-    }));
-    const basis = { devices: [], services: [], definitions: [] };
-    const nothing = { devices: [], services: [], definitions: [], evidence: [] };
-    this.#state = acceptBody(this.#state, { format: "tenure-revision/1", ...nothing, statuses, basis });
+    const items = [...running.desired.items.values()].map(({ item }) => item);
+    const observed = { device: "r1", items, observation: "", moduleSet: undefined };
+    const options = { setBy: { kind: "accept", plan: "p-1" } } as const;
+    const body = observeChange(this.#state, new Map([["r1", this.#schema]]), [observed], options);
+    this.#state = acceptBody(this.#state, body);
+    this.repair = false;
   }
 
   /** From desired state as a put sees it, or from a data tree as a plan does. */

@@ -1,5 +1,6 @@
 /** The pull of documents that a person wrote, on IOS and Junos. */
 import { expect, test } from "vitest";
+import { mergeFindings } from "../../../../services/discovery/merge-findings.ts";
 import { pullInMemory } from "../../../support/pull/pull-in-memory.ts";
 import { ciSet } from "../../../support/resources/ci-sets.ts";
 import { ResourceLab } from "../../../support/resources/lab.ts";
@@ -78,6 +79,39 @@ test("a new object follows its sibling, and a deleted one loses its document", a
 
 test("a Native document gets the value that it shows", async () => {
   expect(await pulled(HOST, (config) => config.replace("old", "new"))).toBe(HOST.replace("old", "new"));
+});
+
+test("a Native document with subtrees in several areas stays whole", async () => {
+  const text = `${HOST}    - { path: /snmp-server-location, value: lab } # site\n`;
+  expect(await pulled(text, (config) => config.replace("old", "new"))).toBe(text.replace("old", "new"));
+});
+
+test("a Native route map gets a new first entry", async () => {
+  const entry = "route-map IN6 permit 10\n set ipv6 next-hop prefer-global\n";
+  const { lab, model, text: config } = await cliLab("frr", entry);
+  const [found] = mergeFindings([{ device: "r1", ...(await lab.discover()) }], []).files;
+  expect(found!.text).toContain("kind: Native");
+  await lab.put(found!.text);
+  const running = lab.fork();
+  running.load(model.read(`route-map IN6 deny 5\n${config()}`));
+  const text = await pullAfter(lab, running, found!.text);
+  expect(text!.match(/^kind: /gmu)).toHaveLength(1);
+  expect(text).toContain("deny");
+});
+
+test("an accepted object is pulled although a document already refers to it", async () => {
+  const { lab, model, text: config } = await cliLab("frr", "!\n");
+  const bgp = "kind: BGP\nname: bgp\ntargets: [r1]\nspec: { asn: 64500, routerId: 192.0.2.1 }\n";
+  await lab.put(bgp);
+  const running = lab.fork();
+  running.load(model.read(`route-map PREFER permit 10\n set local-preference 200\n${config()}`));
+  lab.acceptOverrides(running);
+  const peer =
+    "kind: BGPPeer\nname: peer\ntargets: [r1]\nspec: { address: 192.0.2.9, peerAs: 64501, importPolicy: PREFER }\n";
+  await lab.put(`${bgp}---\n${peer}`);
+  const files = [{ name: "all.yaml", text: `${bgp}---\n${peer}` }];
+  const { after } = await pullInMemory(lab, files, files);
+  expect(after.map(({ text }) => text).join("")).toContain("kind: RoutingPolicy");
 });
 
 test("a field that only a rebuild needs is pulled too", async () => {
