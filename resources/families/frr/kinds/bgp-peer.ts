@@ -5,6 +5,7 @@ import { peerRequest, refuseUnfilteredFamilies } from "../../../mapping/bgp-fami
 import type { PeerModel } from "../../../mapping/peer-documents.ts";
 import { refuseLostPolicies } from "../../../mapping/policy-chain.ts";
 import { BLOCKS, findInstance, requireInstance } from "../instances.ts";
+import { hasLine } from "../lines.ts";
 import { neighborParts, requireGroup, warnOfMissingPolicies } from "../members.ts";
 import {
   type Neighbor,
@@ -13,13 +14,14 @@ import {
   filtersOf,
   inheritsFamily,
   isExternal,
+  isShutDown,
   neighborOf,
   sessionChain,
 } from "../neighbor.ts";
 import { readPeers } from "../read-peers.ts";
 import { CLAUSE_PATH } from "../route-map.ts";
 import { type FamilyEdit, setFamilies } from "../session-families.ts";
-import { type Settings, setFlag, setSession } from "../session.ts";
+import { type Settings, setSession } from "../session.ts";
 
 type Request = ResourceRequest<PeerSpec>;
 
@@ -77,14 +79,17 @@ function setGroup(neighbor: Neighbor, group: string | undefined): void {
   sessionChain(neighbor)[0].set("peer-group", group, "group");
 }
 
-/** A peer that is shut down with a message keeps it. */
+/** The group's shutdown belongs to the group, and a member's document holds beside it. A peer's own message stays. */
 function setEnabled(neighbor: Neighbor, enabled: boolean | undefined): void {
   if (enabled === undefined) return;
-  const chain = sessionChain(neighbor);
-  const own = chain[0].for("enabled");
-  if (enabled) for (const line of SHUTDOWN_LINES) setFlag(chain, line, false, "enabled");
+  const [entry, group] = sessionChain(neighbor);
+  const own = entry.for("enabled");
+  const isGroupDown = group !== undefined && SHUTDOWN_LINES.some((line) => hasLine(group, line));
+  if (enabled && isGroupDown) own.deviates("enabled", `the peer stays down while group ${group.key} is shut down`);
+  if (isGroupDown && !isShutDown(own)) return;
+  if (enabled) for (const line of SHUTDOWN_LINES) own.remove(line);
   else if (own.exists("shutdown-message")) own.set("shutdown-message", own.value("shutdown-message"));
-  else setFlag(chain, "shutdown", true, "enabled");
+  else own.toggle("shutdown", true, "enabled");
 }
 
 function checkFilters(neighbor: Neighbor, request: Request, { wanted, before }: FamilyEdit): void {
