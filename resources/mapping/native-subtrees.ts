@@ -25,13 +25,24 @@ export const nativeCapability: Capability<NativeSpec> = {
       const { node, member } = locate(root.for(`${field}.path`), path, `${field}.path`);
       if (node === undefined) continue;
       roots.add(node.text);
-      if (exclusive === true && member === undefined) node.claimSubtree();
+      if (exclusive === true && member === undefined) claim(node);
       collect(node, member === undefined ? value : [member], `${field}.value`, stated);
     }
     ownStated(stated, roots, exclusive === true);
   },
   delete: ownedNodesOnly,
 };
+
+/** Each entry of a route map is a subtree of its own, so the claim also covers the other entries of that name. */
+function claim(node: ConfigNode): void {
+  node.claimSubtree();
+  if (isNumberedPart(node)) node.parent.exclusive([node.schema?.id ?? ""], { leaf: "name", values: [node.key] });
+}
+
+/** It is keyed by the name of an object and a sequence number. */
+function isNumberedPart(node: ConfigNode): boolean {
+  return /^name (?:seq|sequence-number|no)$/u.test(keyNames(node).join(" "));
+}
 
 /** States one node below `start`, and gives it. Unlike the path of a subtree, `path` may end in a whole list. */
 export function stateSetting(start: ConfigNode, path: string, value: NativeValue): ConfigNode | undefined {
