@@ -4,9 +4,9 @@ import { asPlain } from "../../kinds/notation.ts";
 import type { PolicyStatement } from "../../kinds/policy.ts";
 import { common } from "../../mapping/common-value.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
-import { type Changes, type Match, refuseOtherCommunities } from "../../mapping/policy-fields.ts";
+import type { Changes, Match } from "../../mapping/policy-fields.ts";
 import { nameList, unlessEmpty } from "../../mapping/whole-objects.ts";
-import { membersIn, membersText } from "./communities.ts";
+import { membersIn, membersText, plainMembers } from "./communities.ts";
 import { communityListNamed, pathListNamed } from "./kinds/bgp-lists.ts";
 import { listVersions, prefixListNamed } from "./kinds/prefix-list.ts";
 import { isRelease8, linesIn, requireRules } from "./lines.ts";
@@ -143,8 +143,8 @@ function writeChanges(root: ConfigNode, node: ConfigNode, set: Changes): void {
   }
   const members = set.communities ?? set.addCommunities;
   if (members === undefined) return;
-  refuseOtherCommunities(root, root.field, members);
-  node.set("set-community", membersText(members) + (set.addCommunities === undefined ? "" : ADDITIVE));
+  const text = membersText(plainMembers(root, root.field, members));
+  node.set("set-community", text + (set.addCommunities === undefined ? "" : ADDITIVE));
 }
 
 function requirePrefixList(root: ConfigNode, name: string): IpVersion | undefined {

@@ -7,9 +7,9 @@ import {
   communityListKind,
 } from "../../../kinds/bgp-lists.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { fromTextPattern, refuseOtherCommunities, textPattern } from "../../../mapping/policy-fields.ts";
+import { fromTextPattern, textPattern } from "../../../mapping/policy-fields.ts";
 import { checked, obstacles } from "../../../mapping/whole-objects.ts";
-import { membersIn, membersText } from "../communities.ts";
+import { membersIn, membersText, plainMembers } from "../communities.ts";
 import { instancesOf } from "../instances.ts";
 import { rulesOf, shownEntries } from "../lines.ts";
 
@@ -42,8 +42,8 @@ export const communityListCapability: Capability<CommunityListSpec> = {
     const list = communityListNamed(root.for("name"), spec.name).for("members");
     if (isExpanded(list))
       root.refuse("InvalidArgument", "name", `${spec.name} names a list of regular expressions; choose another name`);
-    refuseOtherCommunities(root, "members", spec.members);
-    const entries = spec.match === "any" ? spec.members.map((member) => [member]) : [spec.members];
+    const members = plainMembers(root, "members", spec.members);
+    const entries = spec.match === "any" ? members.map((member) => [member]) : [members];
     setRules(list, entries.map(membersText), present?.nodes?.[0]);
   },
   delete: ({ root, spec }) => [communityListNamed(root.for("name"), spec.name)],

@@ -34,6 +34,7 @@ describe("a field that FRR cannot express is refused", () => {
     ["PrefixList", { name: "P", entries: [{ prefix: "10.0.0.0/8" }], forPackets: true }, "filters no packets"],
     ["PrefixList", { name: "CUST", entries: [{ prefix: "::/0" }] }, "has an ipv4 prefix list named CUST"],
     ["CommunityList", { name: "C", members: ["large:1:2:3"] }, "not a standard community"],
+    ["CommunityList", { name: "C", members: ["0:0"] }, "takes 0:0 for internet"],
     ["CommunityList", { name: 100, members: ["1:2"] }, "names a list of regular expressions"],
     ["RoutingPolicy", policy({ match: { protocol: "static" } }), "FRR 8 ignores match source-protocol"],
     ["RoutingPolicy", policy({ match: { protocol: "ospf" } }), "cannot express match.protocol ospf"],
@@ -197,4 +198,14 @@ test("a route map stays while a peer needs it, and may lose the entry that the p
   expect(lab.status("bgppeer")).toBe("consistent");
   lab.remove("routingpolicy");
   expect(text()).toContain("route-map NEW permit 20\n set metric 2");
+});
+
+test("a well-known community is written by the name that FRR prints", async () => {
+  const { put } = await frrLab("frr version 8.4.4");
+  const members = ["65535:65283", "65535:65282", "65535:65281", "65535:666"];
+  const names = "blackhole no-export no-advertise local-AS";
+  expect(await put("CommunityList", { name: "C", members })).toEqual([
+    `bgp community-list standard C seq 5 permit ${names}`,
+  ]);
+  expect(await put("RoutingPolicy", policy({ set: { communities: members } }))).toContain(`set community ${names}`);
 });
