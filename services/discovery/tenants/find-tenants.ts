@@ -33,7 +33,6 @@ type Followers = Users;
 const DEVICE_KINDS: ReadonlySet<string> = new Set(["NTP", "DNS", "Syslog", "SNMP"]);
 
 export function findTenants(found: FoundResources, target: DiscoveryTarget): TenantFinder {
-  if (!found.objects.some(({ kind }) => kind === "VRF" || kind === "EVPNInstance")) return () => ({});
   const parts = partsOf(found, target.schema);
   const tenants = inVrfs(parts);
   addBridges(parts, tenants);

@@ -73,3 +73,25 @@ test.for([
   const after = model.read(FRR_CONFIG.replace(from, to));
   expect(effectMessages(model.profile, model.read(FRR_CONFIG), after)).toEqual(effects);
 });
+
+test("a VRF is a tenant, with the filters that only it uses", async () => {
+  const { lab } = await frrLab(`ip prefix-list RED seq 5 permit 10.1.0.0/16
+route-map RED permit 10
+ match ip address prefix-list RED
+route-map BOTH permit 10
+vrf red
+ vni 100
+ ip route 0.0.0.0/0 10.3.0.9
+router bgp 65001
+ neighbor 192.0.2.2 remote-as 65002
+ address-family ipv4 unicast
+  neighbor 192.0.2.2 route-map BOTH out
+router bgp 65001 vrf red
+ neighbor 10.3.0.2 remote-as 65003
+ address-family ipv4 unicast
+  neighbor 10.3.0.2 route-map RED in
+  neighbor 10.3.0.2 route-map BOTH out`);
+  const { proved } = await lab.discover();
+  const others = proved.filter(({ tenant }) => tenant !== "red").map(({ kind, name }) => `${kind} ${name}`);
+  expect(others.sort()).toEqual(["BGP 65001", "BGPPeer 192.0.2.2", "RoutingPolicy BOTH"]);
+});
