@@ -151,7 +151,7 @@ export const AREAS: readonly Area[] = [
       ...tests("peers", "adopted-mtu iosxe-resources needed-objects object-* plan-effects port-modes resource*"),
       ...tests("peers", "frr-resource* restored-entries trusted-warnings"),
       ...tests("pipeline", "adoption bridges cli-resources customers delete-object later-discovery native-* resource*"),
-      ...tests("pipeline", "discovery-runs"),
+      ...tests("pipeline", "discovery-runs starter-platforms"),
       ...tests("model", "evpn-tenants resource-list"),
       ...tests("integration/api", "api-discovery"),
       ...tests("vendors", "adoption discovery-coverage fabric *resource* junos-* recorded-edits small-modules"),

@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { startFrr } from "../support/cli/frr-releases.ts";
 import { commandLine, lacksRouters } from "../support/cli/lab.ts";
 import { startSite } from "../support/pipeline-site.ts";
+import { followStarter } from "../support/starter-steps.ts";
 
 const CONFIG = `configure
 interface e1
@@ -61,3 +62,21 @@ test.skipIf(lacksRouters)(
     expect(await router.vtysh("show running-config")).toBe(before.replace("old-name", "new-name"));
   },
 );
+
+test.skipIf(lacksRouters)("the steps of a new repository's README work on FRR", { timeout: 120_000 }, async () => {
+  const site = await startSite({ skipsPauses: true });
+  onTestFinished(() => site.stop());
+  const router = await startFrr("8.4", "r1");
+  site.atEnd(() => router.stop());
+  await router.vtysh(CONFIG.replace("old-name", "spare"));
+  const login = `${site.folder}/router-login.json`;
+  writeFileSync(login, JSON.stringify(router.login), { mode: 0o600 });
+  await followStarter(site, {
+    port: router.port,
+    credentials: `file:${login}`,
+    options: ["--provider", "cli"],
+    paste: { lines: "interface e1\n description old-name\n" },
+    lacksNtp: true,
+    running: () => router.vtysh("show running-config"),
+  });
+});
