@@ -1,11 +1,6 @@
-/** The plans of a first service, and of the edit that docs/guides/adopt.md shows. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
+/** The plan of a first service. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { packageRoot } from "../../runtime/package-root.ts";
-import { readModules } from "../../simulator/simulator-config.ts";
 import { DirectoryLab } from "../support/directory-lab.ts";
-import { expectInManual } from "../support/manual.ts";
 import { type Site, startSite } from "../support/pipeline-site.ts";
 
 let site: Site;
@@ -45,15 +40,4 @@ test("a first service, and the values that onRemove: restore would bring back", 
   expect(await lab.tenure(0, "impact", "--service", "uplinks")).toContain(
     'Its removal restores:\n  r3 interfaces interface eth0 mtu "1400"\n',
   );
-});
-
-test("the edit of an adopted trunk", async () => {
-  const example = (name: string): string => join(packageRoot, "examples/brownfield", name);
-  const modules = await readModules([example("yang")]);
-  await site.imported(["sw1"], { modules, initialConfigXml: readFileSync(example("sw1.xml"), "utf8") });
-  const lab = new DirectoryLab(site, "resources");
-  await lab.tenure(0, "discover", "sw1", "--out", lab.path);
-  await lab.apply("service", "put", lab.path, "--adopt");
-  const { text } = await lab.plan("service", "put", example("uplink.yaml"));
-  expectInManual("docs/guides/adopt.md", "## Make a change", text);
 });

@@ -11,27 +11,6 @@ export function blockAfter(page: string, text: string, language: string): string
   return new RegExp(`\`\`\`${language}\\n(.*?)\\n\`\`\``, "su").exec(whole.slice(whole.indexOf(text)))![1];
 }
 
-/** Compares the devices' changes and the warnings of a plan with the first `text` block after `anchor`. */
-export function expectInManual(page: string, anchor: string, plan: string): void {
-  const shown = excerptOf(plan);
-  if (process.env["UPDATE_GOLDEN"] === "1") {
-    const file = join(packageRoot, page);
-    const old = blockAfter(page, anchor, "text");
-    writeFileSync(
-      file,
-      readFileSync(file, "utf8").replace(old, () => shown),
-    );
-  }
-  expect(blockAfter(page, anchor, "text")).toBe(shown);
-}
-
-function excerptOf(plan: string): string {
-  const paragraphs = plan.split("\n\n");
-  const first = paragraphs.findIndex((each) => /^\S.* {2,}(?:removal of )?service /u.test(each));
-  const last = paragraphs.findIndex((each) => /^\d+ changes? on /u.test(each));
-  return paragraphs.slice(first, last).join("\n\n");
-}
-
 const OUTPUT_BLOCK = /(?<=^```(?:text|console)\n).*?(?=\n```$)/gmsu;
 
 /** Compares all `text` and `console` blocks of a page with these outputs, except for what differs in each run. */

@@ -68,14 +68,27 @@ test("the tutorial reaches an applied commit within 15 commands, and undoes a go
   expect(outputs.join()).not.toMatch(/not identified|cannot identify/u);
 });
 
-test.each([
-  ["examples/demo/README.md", "--by-hand"],
-  ["docs/guides/adopt.md", "--brownfield"],
-])("every command of %s works in the lab", async (name, flag) => {
-  const page = readFileSync(join(packageRoot, name), "utf8");
+/** Starts a lab of the demo, which must name this page. Returns the lines that it prints for a second terminal. */
+async function startDemo(flag: string, page: string): Promise<string> {
   const output = await start(
     `${WITH_TENURE}exec node '${join(packageRoot, "dist/client/demo/main.js")}' ${flag}`,
-    name,
+    page,
   );
-  await follow(page, output.match(/^ {2}(cd|export) .*\n/gmu).join(""));
+  return output.match(/^ {2}(cd|export) .*\n/gmu).join("");
+}
+
+test("every command of examples/demo/README.md works in the lab", async () => {
+  const name = "examples/demo/README.md";
+  await follow(readFileSync(join(packageRoot, name), "utf8"), await startDemo("--by-hand", name));
+});
+
+// guides.test.ts compares their output, on the same devices.
+test("the first commands of docs/guides/adopt.md work in the demo's lab", async () => {
+  const name = "docs/guides/adopt.md";
+  const [opening] = readFileSync(join(packageRoot, name), "utf8").split("## Paste a change");
+  const onlyCommands = opening
+    .replace(/^<!-- .* -->\n\n?/gmu, "")
+    .replace(/```console\n(.*?)```/gsu, (_, block) => ["```sh", ...block.match(/(?<=^\$ ).*/gmu), "```"].join("\n"));
+  const setup = `${await startDemo("--brownfield", name)}cd "$LAB"\n`;
+  await follow(onlyCommands, setup, (await shell(`${setup}pwd`)).output.trim());
 });
