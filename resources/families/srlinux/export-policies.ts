@@ -3,6 +3,7 @@ import type { Direction } from "../../kinds/bgp.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { type PolicyRule, UNKNOWN_RULE, foreignProtocols, guardName } from "../../mapping/export-guard.ts";
 import { POLICY } from "./kinds/routing-policy.ts";
+import { INSTANCE } from "./network.ts";
 
 export const ACCEPT_ALL = "tenure-import";
 /** A /32 on a loopback is a host route. */
@@ -20,9 +21,10 @@ export function guardPolicy(root: ConfigNode, vrf: string | undefined): ConfigNo
   return root.at(POLICY, guardName(vrf));
 }
 
-/** Older releases take one policy, and so no guard. */
+/** A guard needs a chain of policies, and a result that continues with the next. Release 24.3 has only the result. */
 export function takesGuard(root: ConfigNode): boolean {
-  return root.supports(`${POLICY}/statement/${RESULT}`, NEXT);
+  const takesChain = root.at(`${INSTANCE}/protocols/bgp/neighbor/export-policy`).schema?.kind === "leaf-list";
+  return takesChain && root.supports(`${POLICY}/statement/${RESULT}`, NEXT);
 }
 
 export function isExported(root: ConfigNode, vrf: string | undefined, protocol: string): boolean {

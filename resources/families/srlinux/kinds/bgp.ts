@@ -86,7 +86,7 @@ function setRedistribution(request: ResourceRequest<BgpSpec>, bgp: ConfigNode): 
   const [policy, guard, isNew] = [exportPolicy(root, vrf), guardPolicy(root, vrf), addsSource(request)];
   for (const protocol of redistribute.flatMap((source) => SOURCES[source])) {
     exportRoutes(root, vrf, protocol);
-    if (takesGuard(root) && (isNew || guard.exists())) passRoutes(root, vrf, protocol);
+    if (guard.exists() || (isNew && takesGuard(root))) passRoutes(root, vrf, protocol);
   }
   for (const protocol of withdrawnSources(request).flatMap((source) => SOURCES[source]))
     for (const each of [policy, guard]) each.at("statement", protocol).drop();

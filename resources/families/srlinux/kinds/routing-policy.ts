@@ -51,17 +51,28 @@ const FEATURES = [
     "policy",
     ...Object.keys(PROTOCOL_NAMES).map((each) => `protocol ${each}`),
   ].map((each) => `match.${each}`),
-  ...["nextHopSelf", "communities", "communityList", "addCommunities", "addCommunityList", "removeCommunityList"].map(
+  ...["communities", "communityList", "addCommunities", "addCommunityList", "removeCommunityList"].map(
     (each) => `set.${each}`,
   ),
-  ...["several match.family", "action continue", "action next-policy"],
+  "several match.family",
 ];
+/** Each is a value of a statement's leaf that older releases do not accept. */
+const NEWER_FEATURES = [
+  { feature: "set.nextHopSelf", leaf: NEXT_HOP, value: "self" },
+  { feature: "action continue", leaf: "action/policy-result", value: RESULTS.continue },
+  { feature: "action next-policy", leaf: "action/policy-result", value: RESULTS["next-policy"] },
+] as const;
+
+function featuresOn(root: ConfigNode): string[] {
+  const newer = NEWER_FEATURES.filter(({ leaf, value }) => root.supports(`${POLICY}/statement/${leaf}`, value));
+  return [...FEATURES, ...newer.map(({ feature }) => feature)];
+}
 
 export const policyCapability: Capability<PolicySpec> = {
   read: ({ root }) => root.entries(POLICY).map((policy) => readPolicy(root, policy)),
   ensure(request) {
     const { root, spec, exclusive } = request;
-    if (!hasOnly(request, FEATURES)) return;
+    if (!hasOnly(request, featuresOn(root))) return;
     warnOfHiddenStatements(request);
     const policy = root.for("name").at(POLICY, spec.name).create().for("statements").only();
     const names: string[] = [];
