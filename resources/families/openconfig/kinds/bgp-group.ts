@@ -26,9 +26,8 @@ import {
 import { helper } from "../found.ts";
 import { isEos, networkInstance, routingInstances } from "../network.ts";
 import { ownedEntry } from "../entries.ts";
-import { strandedMember } from "../../../mapping/group-members.ts";
+import { GROUPS, groupOf, strandedInAnyVrf } from "../peer-groups.ts";
 
-const GROUPS = "peer-groups/peer-group";
 const PREFIXES = "global/dynamic-neighbor-prefixes/dynamic-neighbor-prefix";
 
 function processOf(request: ResourceRequest<GroupSpec | DynamicPeerSpec>): ConfigNode {
@@ -58,6 +57,8 @@ export const groupCapability: Capability<GroupSpec> = {
   ],
   ensure(request) {
     const { root, spec, existing, present } = request;
+    if (spec.vrf !== undefined && present === undefined && isEos(root))
+      root.refuse("UnsupportedField", "vrf", "EOS shares its groups between all VRFs; give vrf only in the peers");
     const bgp = processOf(request);
     const group = ownedEntry(bgp, GROUPS, { "peer-group-name": spec.name });
     setSession(group, [group], spec, existing === undefined);
@@ -89,8 +90,8 @@ export const groupCapability: Capability<GroupSpec> = {
     }
   },
   delete: ownedNodesOnly,
-  stranded: strandedMember,
-  notes: { name: "a new group has send-community" },
+  stranded: strandedInAnyVrf,
+  notes: { name: "a new group has send-community", vrf: "not on EOS" },
 };
 
 /** Only EOS is known to give a group the families of its process. */
@@ -119,7 +120,8 @@ export const dynamicPeerCapability: Capability<DynamicPeerSpec> = {
     const { root, spec, existing } = request;
     if (spec.prefix === undefined) return;
     const bgp = processOf(request);
-    const group = bgp.for("group").at(GROUPS, spec.group).require(`BGP group ${spec.group}`, "config/peer-group-name");
+    const group = groupOf(request, bgp, spec.group).for("group");
+    group.require(`BGP group ${spec.group}`, "config/peer-group-name");
     const entry = ownedEntry(bgp, PREFIXES, { prefix: existing?.nodes?.[0]?.key ?? spec.prefix }).create("subtree");
     entry.set("config/peer-group", spec.group, "group");
     if (existing !== undefined || !group.exists()) return;

@@ -37,7 +37,8 @@ import { ownedEntry } from "../entries.ts";
 import { addressKey, foundAs, holds, valuesAt, withoutModule } from "../found.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { inexpressible } from "../../../mapping/unread-fields.ts";
-import { defaultInstance, isEos, networkInstance, routingInstances } from "../network.ts";
+import { isEos, networkInstance, routingInstances } from "../network.ts";
+import { groupOf } from "../peer-groups.ts";
 import { peerStatus } from "../status.ts";
 import { FAMILY_NAMES } from "../protocols.ts";
 import {
@@ -122,7 +123,6 @@ export const peerCapability: Capability<PeerSpec> = {
   status: peerStatus,
 };
 
-/** EOS keeps the groups of all VRFs in the default instance. */
 function sessionOf(
   request: ReadRequest,
   bgp: ConfigNode,
@@ -131,9 +131,7 @@ function sessionOf(
 ): Session {
   const session = { root: request.root, global: bgp.at("global"), peer };
   if (name === undefined) return { ...session, levels: [peer] };
-  const own = bgp.at("peer-groups/peer-group", name);
-  const group = own.exists() ? own : bgpOf(defaultInstance(request), request).at("peer-groups/peer-group", name);
-  return { ...session, levels: [peer, group] };
+  return { ...session, levels: [peer, groupOf(request, bgp, name)] };
 }
 
 function sessionsOn(

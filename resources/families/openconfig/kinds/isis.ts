@@ -9,6 +9,8 @@ import { joinProcess, otherIsis, readIsis } from "../../../mapping/fabric-object
 import { processNameFor, withProcess } from "../../../mapping/stated-names.ts";
 import { ownedEntry, sharedEntry } from "../entries.ts";
 import { referToInterface, referredInterface, requireInterface } from "../references.ts";
+import { common } from "../../../mapping/common-value.ts";
+import { withUnread } from "../../../mapping/unread-fields.ts";
 import { withoutUnitZero } from "../../../kinds/routing.ts";
 
 const [STYLE, WIDE] = ["config/metric-style", "WIDE_METRIC"];
@@ -42,6 +44,13 @@ function enable(parent: ConfigNode, list: string, keys: Readonly<Record<string, 
 
 function enableFamily(parent: ConfigNode, name: "IPV4" | "IPV6"): ConfigNode {
   return enable(parent, "afi-safi/af", { "afi-name": name, "safi-name": "UNICAST" });
+}
+
+/** The nodes with the limit of equal-cost paths. EOS has none in the process, but one in each routed family. */
+function pathHolders(global: ConfigNode, routed: Readonly<Record<"IPV4" | "IPV6", boolean>>): ConfigNode[] {
+  const families = (["IPV4", "IPV6"] as const).filter((name) => routed[name]).map((name) => family(global, name));
+  const isPerFamily = !global.supports(MAXIMUM_PATHS) && families.some((each) => each.supports(MAXIMUM_PATHS));
+  return isPerFamily ? families : [global];
 }
 
 function isConfigured(protocol: ConfigNode): boolean {
@@ -80,7 +89,6 @@ export const isisCapability: Capability<IsisSpec> = {
         .setAll([global.spelledKey("config/net", spec.net, (text) => text.toLowerCase())]);
     }
     global.set("config/level-capability", spec.level && LEVELS[spec.level], "level");
-    global.set(MAXIMUM_PATHS, spec.maximumPaths, "maximumPaths");
     const ipv6 = spec.ipv6 ?? (previous?.ipv6 === undefined && existing?.spec?.ipv6 === true);
     /** An adopted entry gets only what the edit adds. */
     const setFamilies = (parent: ConfigNode, isNew: boolean): void => {
@@ -91,6 +99,8 @@ export const isisCapability: Capability<IsisSpec> = {
       if (!ipv6 && present?.spec?.ipv6 === true) family(parent, "IPV6").drop();
     };
     setFamilies(global, existing === undefined);
+    const routed = { IPV4: existing === undefined || isOn(family(global, "IPV4")), IPV6: ipv6 };
+    for (const holder of pathHolders(global, routed)) holder.set(MAXIMUM_PATHS, spec.maximumPaths, "maximumPaths");
     for (const number of existing === undefined ? levelNumbers(level) : [])
       helper(enable(isis, "levels/level", { "level-number": number }), STYLE, WIDE, true);
     if (existing !== undefined) addLevels(isis, levelNumbers(present?.spec?.level), levelNumbers(level));
@@ -156,15 +166,13 @@ function readProcess(protocol: ConfigNode): Found<IsisSpec> | Unread {
         .map((each) => family(entry.at("levels/level", each), "IPV4").at("config/metric"))
         .map((leaf) => (leaf.isDefault ? undefined : leaf.number(""))),
     }));
-  return readIsis(
-    {
-      nets: isis.values("global/config/net"),
-      level,
-      ipv6: isOn(family(isis.at("global"), "IPV6")),
-      maximumPaths: isis.at("global").number(MAXIMUM_PATHS) || undefined,
-      circuits,
-    },
+  const global = isis.at("global");
+  const routed = { IPV4: isOn(family(global, "IPV4")), IPV6: isOn(family(global, "IPV6")) };
+  const limits = pathHolders(global, routed).map((each) => each.number(MAXIMUM_PATHS) || undefined);
+  const process = readIsis(
+    { nets: global.values("config/net"), level, ipv6: routed.IPV6, maximumPaths: common(limits), circuits },
     [protocol],
     !isOn(protocol) && "it is disabled",
   );
+  return withUnread(process, { maximumPaths: new Set(limits).size > 1 && "its address families differ" });
 }

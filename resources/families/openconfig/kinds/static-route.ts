@@ -80,7 +80,7 @@ export const routeCapability: Capability<RouteSpec> = {
       if (isListed) setHop(root, entry, wanted);
       if (node === undefined && hop.address === DROP) entry.only();
       const preference = hopValue(request, wanted, "preference");
-      entry.set("config/preference", preference.value, "preference");
+      entry.set("config/preference", preference.value, spec.preference === undefined ? "nextHops" : "preference");
       if (preference.isInherited) inheritLeaf(entry, "config/preference", wanted, edit);
       for (const leaf of ["config/metric", "config/recurse"]) inheritLeaf(entry, leaf, wanted, edit);
       return entry.key;
