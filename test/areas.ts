@@ -155,6 +155,7 @@ export const AREAS: readonly Area[] = [
       ...tests("model", "evpn-tenants resource-list"),
       ...tests("integration/api", "api-discovery"),
       ...tests("vendors", "adoption discovery-coverage fabric *resource* junos-* recorded-edits small-modules"),
+      ...tests("vendors", "releases"),
     ],
     story: tests("pipeline", "resources"),
   },
