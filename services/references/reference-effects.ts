@@ -24,7 +24,7 @@ type Owners = ReferenceContext["ownersIn"];
 
 const MAX_USERS = 50;
 
-/** The effects of references replace those of the `ofLines` that report the same removal. */
+/** The effects of references replace the others that report the same removal. */
 export function withReferenceEffects(
   ofKinds: readonly Effect[],
   ofLines: readonly Effect[],
@@ -39,8 +39,11 @@ export function withReferenceEffects(
   const toLines = references.filter(({ target }) => target.isLine === true);
   const ofRemovedLines = removalEffects(toLines, context.ownersIn);
   const reported = pathsIn(ofRemovedLines);
+  // Such as "peer 192.0.2.1 changes its export filter". `distinctEffects` merges the removals themselves.
+  const isRestated = ({ fact, paths }: Effect): boolean =>
+    fact?.code !== "removed" && paths.length > 0 && paths.every((path) => reported.at(path).length > 0);
   return [
-    ...ofKinds,
+    ...ofKinds.filter((each) => !isRestated(each)),
     ...ofLines.filter(({ paths }) => !paths.some((path) => reported.overlaps(path))),
     ...removalEffects(toNodes, context.ownersIn),
     ...unknownUses(unknown).map((each) => ({ ...each, paths: [] })),

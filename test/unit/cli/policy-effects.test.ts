@@ -41,9 +41,7 @@ const MORE_NETS = `${CONFIG}ip prefix-list NETS seq 9 permit any`;
 
 const planned = (goal) => valueOf(frr.plan(CONFIG, goal));
 const refreshes = (lines) => lines.flatMap((line) => /^do clear bgp (.*)/u.exec(line)?.[1] ?? []);
-/** Those about references. The routing kinds also say which filters and peers change. */
-const warnings = (before, after) =>
-  effectMessages(frr.profile, frr.read(before), frr.read(after)).filter((each) => each.includes(" used by "));
+const warnings = (before, after) => effectMessages(frr.profile, frr.read(before), frr.read(after));
 
 test("a changed list names its users through maps, calls and groups", () => {
   expect(planned(MORE_NETS).affected).toEqual([
@@ -82,14 +80,17 @@ test("a profile without a refresh command says that one is needed", () => {
 test("a reference to a missing map is reported only when it is new", () => {
   const typo = CONFIG.replace("call INNER", "call TYPO");
   expect(warnings(CONFIG, typo)).toEqual([
+    "routing policy OUTER, which is in use, changes",
     'route-map TYPO does not exist, but is used by "call TYPO" in route-map OUTER permit 10',
   ]);
   expect(warnings(typo, `${typo}ip route 10.0.0.0/8 Null0`)).toEqual([]);
-  expect(warnings(CONFIG, `${typo}route-map TYPO permit 10`)).toEqual([]);
+  expect(warnings(CONFIG, `${typo}route-map TYPO permit 10`)).toEqual([
+    "routing policy OUTER, which is in use, changes",
+  ]);
 });
 
 test.each(["route-map OWN", "ip prefix-list NETS", "ipv6 prefix-list NETS"])(
-  "removing %s while it is in use names its users once",
+  "removing %s while it is in use gives one warning",
   (name) => {
     const goal = CONFIG.replace(new RegExp(`^${name} .*\n`, "mu"), "");
     expect(warnings(CONFIG, goal)).toEqual([expect.stringContaining(`${name} is removed, but is still used by "`)]);
