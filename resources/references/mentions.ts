@@ -8,11 +8,11 @@ import type { NamedKind, NamedObject } from "./named-objects.ts";
 
 /** A value suggests a use only at most two levels below a node with such a name. */
 const REFERRERS: Readonly<Record<NamedKind, RegExp>> = {
-  VRF: /vrf|instance/u,
+  VRF: /vrf|instance|(?:\brib|next-table)$/u,
   VLAN: /vlan/u,
   Interface: /./u,
   address: /source|local|update/u,
-  ACL: /acl|access-(?:list|group|class)|filter/u,
+  ACL: /acl|access-(?:list|group|class)|filter|(?:\/|distribute-|redirect-|group-)list$/u,
   PrefixList: /prefix-(?:list|set)|route-filter/u,
   CommunityList: /communit|comm-list/u,
   ASPathList: /as-path(?!.*(?:prepend|expand|length))|filter-list/u,
@@ -24,7 +24,7 @@ export const SPELLED_FREELY: ReadonlySet<NamedKind> = new Set(["VLAN", "Interfac
 export interface Mention extends Occurrence {
   /**
    * `use`: the node's name suggests that it refers to such an object. `number`: the same for a VLAN ID, which may also
-   * be a tag. `name`: only the value is the same. `remote`: it is probably a keyword, or the name of something else.
+   * be a tag. `name`: only the value is the same. `remote`: it is probably a keyword, a number, or the name of something else.
    */
   readonly strength: "use" | "number" | "name" | "remote";
 }
@@ -47,7 +47,8 @@ export function findMentions<Named extends Sought>(
       (index.get(spelling) ?? []).flatMap((occurrence): Mention | [] => {
         const strength = strengthOf(object, occurrence, defined);
         if (strength === undefined) return [];
-        return { ...occurrence, strength: spelling === vlanNumber(object.name) ? "number" : strength };
+        const isVlanId = spelling === vlanNumber(object.name) && strength !== "remote";
+        return { ...occurrence, strength: isVlanId ? "number" : strength };
       }),
     );
     if (found.length > 0) mentions.set(object, found);
@@ -71,8 +72,8 @@ function strengthOf(
   const isInner = around.length > 0 && kind !== "Interface" && kind !== "address";
   const ownName = node.kind === "entry" ? [] : [node.schema.name];
   if (suggestsUse(kind, isInner ? ownName : namesDownTo(node), wordsBefore)) return "use";
-  if (kind === "address" || /^\d+$/u.test(name)) return undefined;
-  return wordsBefore !== undefined || childrenIn(node).size > 0 ? "remote" : "name";
+  if (kind === "address") return undefined;
+  return /^\d+$/u.test(name) || wordsBefore !== undefined || childrenIn(node).size > 0 ? "remote" : "name";
 }
 
 function spellingsOf({ kind, name, alias }: Sought): readonly string[] {

@@ -1,4 +1,4 @@
-/** Where names occur in a configuration: as values, as list keys, and as words of CLI lines and expressions. */
+/** Where names occur in a configuration: as values, as list keys, and as words of longer values. */
 import { appendTo } from "../../model/grouped.ts";
 import { mayMatch } from "../../model/packed-entries.ts";
 import type { InstancePath } from "../../model/path.ts";
@@ -10,15 +10,24 @@ export interface Occurrence {
   readonly path: InstancePath;
   readonly node: DataNode;
   readonly leaf: LeafSchema | LeafListSchema;
-  /** Set if the name is one word of the value: the words before it. */
+  /** Set if the name is one word of the value: the words before it in its line. A value may have the name several times. */
   readonly wordsBefore?: readonly string[];
+  /** The value has several lines, like an IOS-XR route policy. */
+  readonly isProgram?: boolean;
+}
+
+interface Word {
+  readonly name: string;
+  readonly wordsBefore: readonly string[];
 }
 
 /** The further names that a value stands for, such as each ID of a VLAN range. */
 export type Aliases = (text: string, node: DataNode) => readonly string[];
 
-const FREE_TEXT = /(?:^|-)(?:description|remark|comment|contact|body)$|banner|^snmp.*location$/u;
-const CLI_MODULE = "tenure-cli";
+const FREE_TEXT =
+  /(?:^|-)(?:descriptions?|remarks?|comment|contact|body|message|announcement|location|full-name|text)$|banner/u;
+const SEPARATORS = /[\s()[\]{}!&|,;"]+/u;
+const SEPARATED = new RegExp(`${SEPARATORS.source}|\\.[a-zA-Z]`, "u");
 /** With more names, searching the text of an entry costs more than unpacking it. */
 const MAX_SEARCHED_NAMES = 50;
 
@@ -37,13 +46,11 @@ export function indexNames(
     for (const name of spellings)
       if (names.has(name) && !FREE_TEXT.test(node.schema.name))
         appendTo(index, name, { path: stack.map(segmentOf), node, leaf });
-    const words = wordsIn(text, leaf);
-    for (const [at, word] of words.entries()) {
-      if (!names.has(word) || words.indexOf(word) < at) continue;
-      const wordsBefore = words.slice(0, at);
-      if ([node.schema.name, ...wordsBefore].some((each) => FREE_TEXT.test(each))) return;
-      appendTo(index, word, { path: stack.map(segmentOf), node, leaf, wordsBefore });
-    }
+    const words = SEPARATED.test(text) && pattern?.test(text) !== false ? namesIn(text, names) : [];
+    if (words.length === 0 || FREE_TEXT.test(node.schema.name)) return;
+    const path = stack.map(segmentOf);
+    const isProgram = text.trim().includes("\n");
+    for (const { name, wordsBefore } of words) appendTo(index, name, { path, node, leaf, wordsBefore, isProgram });
   };
   const visit = (children: Children): void => {
     for (const node of children.values()) {
@@ -63,12 +70,30 @@ export function indexNames(
   return index;
 }
 
-const NO_WORDS: readonly string[] = [];
+/**
+ * The names among the words of a value, up to a comment or free text in each line.
+ *
+ *     if destination in CUST then     if, destination, in, CUST, then
+ *     LIMIT(CUST, 10)                 LIMIT, CUST, 10
+ *     (one || !other)                 one, other
+ *     acme.inet.0                     acme, acme.inet, acme.inet.0
+ */
+function namesIn(text: string, names: ReadonlySet<string>): readonly Word[] {
+  const found: Word[] = [];
+  for (const line of text.split("\n")) {
+    const words = line.split(SEPARATORS).filter((word) => word !== "");
+    for (const [at, word] of words.entries()) {
+      for (const name of stemsOf(word))
+        if (name !== text && names.has(name)) found.push({ name, wordsBefore: words.slice(0, at) });
+      if (word.startsWith("#") || FREE_TEXT.test(word)) break;
+    }
+  }
+  return found;
+}
 
-/** Of an expression such as `(one || other)`, and of the text of a CLI line. None for any other value. */
-function wordsIn(text: string, leaf: Occurrence["leaf"]): readonly string[] {
-  if (text.startsWith("(")) return text.split(/[\s()!&|]+/u);
-  return leaf.module === CLI_MODULE && text.includes(" ") ? text.split(" ") : NO_WORDS;
+/** A dot before a digit ends no name: it is in an address, or starts the number of a subinterface. */
+function stemsOf(word: string): readonly string[] {
+  return [...Array.from(word.matchAll(/\.(?=[a-z])/giu), ({ index }) => word.slice(0, index)), word];
 }
 
 /** Matches the JSON of each entry that has one of the names. JSON escapes no letter or digit. */

@@ -44,8 +44,11 @@ interface Lost {
   readonly values: readonly LostValue[];
 }
 
-/** An address, a number, or a word that selects entries. */
-const NO_NAME = /^(?:[^a-z]*|[\da-f]*:[\da-f:./]*|all|any|none)$/iu;
+/** Such as an address, or the number of a port. */
+const NO_NAME = /^(?!\d+$)(?:[^a-z]*|[\da-f]*:[\da-f:./]*)$/iu;
+/** A number, or a word that selects entries. It names only a filter, and only where its noun is next to it. */
+const COMMON_NAME = /^(?:\d+|all|any|none)$/u;
+const FILTER_NOUN = nounIn("access-list", "filter", "policy", "policer", "map", "set", "class", "community", "profile");
 /** It could be a keyword of a CLI line. */
 const PLAIN_WORD = /^[a-z][a-z\d-]*$/u;
 
@@ -55,6 +58,7 @@ export function lostEntries({ before, after, values }: Lost, declared: SchemaRef
   return values.flatMap(({ leaf, path, text }): LostEntry | [] => {
     if (leaf.kind !== "leaf" || !leaf.isKey || NO_NAME.test(text)) return [];
     const scope = scopeOf(path);
+    if (scope.length > 0 && COMMON_NAME.test(text)) return [];
     // It selects a built-in object, such as the default VRF.
     if (scope.length > 0 && text === "default") return [];
     const isOutermost = scope.length === 0 || findNode(after, scope) !== undefined;
@@ -63,7 +67,8 @@ export function lostEntries({ before, after, values }: Lost, declared: SchemaRef
     // The device has the interface or VRF without such a block too.
     if (findLine(path)?.pattern.has.vanishes !== undefined) return [];
     const entry = definitionAt({ path, node, leaf });
-    return entry === undefined ? [] : entry;
+    if (entry === undefined) return [];
+    return COMMON_NAME.test(entry.name) && overlap(nounOf(entry), FILTER_NOUN) === 0 ? [] : entry;
   });
 }
 
@@ -84,8 +89,13 @@ export function entryUsers(after: DataTree, entries: readonly LostEntry[], decla
     const rivals = occurrences.filter((each) => isRival(each, lost[0]) && !refersElsewhere(each.leaf, declared));
     const isRivalEntry = new Set(rivals);
     const candidates = occurrences.filter((each) => !isRivalEntry.has(each) && !hasKnownMeaning(each));
-    return usersAmong(candidates, lost, rivals);
+    return usersAmong(COMMON_NAME.test(lost[0].name) ? candidates.map(withLastWord) : candidates, lost, rivals);
   });
+}
+
+function withLastWord(occurrence: Occurrence): Occurrence {
+  const { wordsBefore } = occurrence;
+  return wordsBefore === undefined ? occurrence : { ...occurrence, wordsBefore: wordsBefore.slice(-1) };
 }
 
 /** `lost` are entries of one list with one name. `rivals` remain, and define that name too. */
@@ -100,8 +110,8 @@ function usersAmong(
 
   const users = groupBy(lost, ({ path }) => formatInstancePath(scopeOf(path))).map((group) => ({
     definition: group.map(({ path }) => path),
-    uses: [] as InstancePath[],
-    namesakes: [] as InstancePath[],
+    uses: new Set<InstancePath>(),
+    namesakes: new Set<InstancePath>(),
   }));
   const byScope = indexByScope(users, ({ definition }) => definition[0] ?? []);
   const rivalsByScope = indexByScope(rivals, ({ path }) => path);
@@ -112,10 +122,14 @@ function usersAmong(
     const visible = local !== undefined && isNested ? onePerList(rivalsByScope.atOrAbove(occurrence.path)) : allRivals;
     if (visible.some((rival) => score(occurrence, rival) >= score(occurrence, entry))) continue;
     const meant = local ?? users[0];
-    if (likeness(occurrence, noun) > 0) meant?.uses.push(occurrence.path);
-    else if (!isNested && isUnexplained(occurrence, entry.name)) meant?.namesakes.push(occurrence.path);
+    if (likeness(occurrence, noun) > 0) meant?.uses.add(occurrence.path);
+    else if (!isNested && isUnexplained(occurrence, entry.name)) meant?.namesakes.add(occurrence.path);
   }
-  return users;
+  return users.map(({ definition, uses, namesakes }) => ({
+    definition,
+    uses: [...uses],
+    namesakes: [...namesakes].filter((path) => !uses.has(path)),
+  }));
 }
 
 function score(occurrence: Occurrence, entry: Occurrence): number {
@@ -126,7 +140,7 @@ function score(occurrence: Occurrence, entry: Occurrence): number {
 /** Neither a keyword nor an entry with content of its own. */
 function isUnexplained({ node, wordsBefore }: Occurrence, name: string): boolean {
   const mayBeKeyword = name === "default" || (wordsBefore !== undefined && PLAIN_WORD.test(name));
-  return !mayBeKeyword && childrenIn(node).size === 0;
+  return !mayBeKeyword && !COMMON_NAME.test(name) && childrenIn(node).size === 0;
 }
 
 /** A list that lies deeper than the entry's, or that is keyed by its noun, takes its names from elsewhere. */
@@ -147,7 +161,9 @@ function definitionAt({ path, node, leaf }: Occurrence): LostEntry | undefined {
   if (node.kind !== "entry" || key?.kind !== "plain") return undefined;
   const isLine = leaf.module === CLI_MODULE;
   if (isLine && node.schema.name === UNMATCHED) return unmatchedBlock({ path, node, leaf }, key.text);
-  const isNameKey = isLine ? leaf.name === "name" : node.keys.length === 1 || leaf.name.endsWith("name");
+  const isNameKey = isLine
+    ? leaf.name === "name" || leaf.name === "number"
+    : node.keys.length === 1 || leaf.name.endsWith("name");
   const entry = { path, node, leaf, name: key.text };
   return isNameKey && isName(entry, key.text) ? entry : undefined;
 }

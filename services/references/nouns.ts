@@ -11,9 +11,20 @@ export type Place = Pick<Occurrence, "node" | "wordsBefore">;
 
 const FILLERS: ReadonlySet<string> = new Set(["", "name", "id", "of", "ip", "config", "no", UNMATCHED]);
 
+/** How a program refers to a list without its noun, as in `if destination in CUST`. */
+const HINTS: ReadonlyMap<string, string> = new Map([
+  ["destination", "prefix"],
+  ["source", "prefix"],
+  ["next-hop", "prefix"],
+  ["apply", "route-policy"],
+]);
+/** In `delete community not in OLD`, the noun is this far from the name. */
+const NEAR_WORDS = 3;
+
 export function nounIn(...names: readonly string[]): Noun {
   const words = names.flatMap((name) => name.toLowerCase().split(/[-_]/u));
-  return new Set(words.map(singular).filter((word) => !FILLERS.has(word)));
+  const spelled = words.flatMap((word) => (word === "acl" ? ["access", "list"] : word));
+  return new Set(spelled.map(singular).filter((word) => !FILLERS.has(word)));
 }
 
 function singular(word: string): string {
@@ -30,7 +41,10 @@ export function nounOf({ node: { schema }, wordsBefore = [] }: Place): Noun {
 }
 
 /** How much the words around a name suggest an entry of this noun. 0 if they share none. */
-export function likeness({ node, leaf, wordsBefore = [] }: Occurrence, noun: Noun): number {
+export function likeness({ node, leaf, wordsBefore = [], isProgram }: Occurrence, noun: Noun): number {
+  // The name of the node says what the program is, and not what it uses.
+  if (isProgram === true)
+    return 2 * overlap(nounIn(...wordsBefore.slice(-NEAR_WORDS).map((word) => HINTS.get(word) ?? word)), noun);
   const own = overlap(nounIn(node.schema.name, leaf.name, ...wordsBefore), noun);
   // The container of a value says what it is, as in `policer/input`. That of a whole entry only groups it.
   const container = childrenIn(node).size > 0 ? undefined : containerOf(node.schema);

@@ -3,6 +3,7 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { findImpact } from "../../../analysis/impact/find-impact.ts";
 import { loadProfile } from "../../../client/cli/offline/profile-file.ts";
+import { itemsOf } from "../../../codec/items.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
 import { changeTarget } from "../../../plan/target.ts";
@@ -111,6 +112,106 @@ describe("on a device with modules", async () => {
   });
 });
 
+describe("the routing table of a VRF", async () => {
+  const OPTIONS = "/configuration/routing-options";
+  const lab = await router({
+    [`${OPTIONS}/static/route[name='10.1.0.0/16']/next-table`]: "acme.inet.0",
+    [`${OPTIONS}/static/route[name='10.2.0.0/16']/next-table`]: "acme-lab.inet.0",
+    [`${OPTIONS}/rib-groups[name='leak']/import-rib`]: "acme.inet6.0",
+    "/configuration/system/host-name": "acme.example.net",
+  });
+
+  test("is a use of the VRF, and a host name is not", async () => {
+    const after = changeTarget(lab.tree(), { put: [], remove: [pathOf(lab, "routing-instances instance acme")] });
+    const messages = effectMessages(await loadProfile("juniper-junos"), lab.tree(), after);
+    expect(messages.filter((each) => /still used|incomplete/u.test(each))).toEqual([
+      "VRF acme is removed, but is still used by configuration routing-options rib-groups leak, " +
+        "configuration routing-options static route 10.1.0.0/16",
+    ]);
+  });
+});
+
+describe("on a device whose policies are programs", () => {
+  const text = `module box { namespace box; prefix b;
+    grouping set { leaf set-name { type string; } }
+    container route-policies {
+      list route-policy { key route-policy-name; leaf route-policy-name { type string; } leaf rpl-route-policy { type string; } }
+    }
+    container prefix-sets { list prefix-set { key set-name; uses set; } }
+    container community-sets { list community-set { key set-name; uses set; } }
+    container accesses { list access { key access-list-name; leaf access-list-name { type string; } } }
+    container lldp { list interface { key name; leaf name { type string; } } }
+    list area { key name; leaf name { type string; } }
+    list peer {
+      key name;
+      leaf name { type string; }
+      leaf route-policy-in { type string; }
+      leaf acl-name { type string; }
+      leaf interface { type string; }
+      leaf area { type string; }
+      leaf login-message { type string; }
+    }
+  }`;
+  const schema = valueOf(compileYang([{ name: "box.yang", text }], { implement: "all", features: "all" }));
+  const policy = (name: string, body = "pass"): object => ({
+    "route-policy-name": name,
+    "rpl-route-policy": `route-policy ${name}\n  ${body}\nend-policy\n`,
+  });
+  const tree = jsonTree(schema, {
+    "box:route-policies": {
+      "route-policy": [
+        policy("CUST", "if (destination in CUST or destination in CUST) then\n apply inner\n endif"),
+        policy("TAG", "# apply SPARE\n if community matches-any BOTH then\n drop\n endif"),
+        ...["inner", "SPARE", "drop", "ALL", "any", "LIMIT"].map((name) => policy(name)),
+      ],
+    },
+    "box:prefix-sets": { "prefix-set": ["CUST", "BOTH", "ARG"].map((name) => ({ "set-name": name })) },
+    "box:community-sets": { "community-set": [{ "set-name": "BOTH" }] },
+    "box:accesses": { access: ["100", "7"].map((name) => ({ "access-list-name": name })) },
+    "box:lldp": { interface: [{ name: "all" }] },
+    "box:area": [{ name: "0" }],
+    "box:peer": [
+      { name: "a", "route-policy-in": "LIMIT(ARG, 7)", "acl-name": "100", "login-message": "ask for SPARE" },
+      { name: "b", "route-policy-in": "ALL", interface: "all", area: "0" },
+      { name: "c", "route-policy-in": "any", area: "7" },
+    ],
+  });
+  const warningsWithout = (words: string): readonly string[] => {
+    const remove = itemsOf(tree).flatMap(({ path }) => (pathWords(path) === words ? path : []));
+    expect(remove).toHaveLength(1);
+    return effectMessages(undefined, tree, changeTarget(tree, { put: [], remove }));
+  };
+
+  test.for([
+    ["prefix-sets prefix-set CUST", "route-policies route-policy CUST"],
+    ["community-sets community-set BOTH", "route-policies route-policy TAG"],
+    ["route-policies route-policy inner", "route-policies route-policy CUST"],
+    ["route-policies route-policy LIMIT", "peer a"],
+    ["route-policies route-policy ALL", "peer b"],
+    ["route-policies route-policy any", "peer c"],
+    ["accesses access 100", "peer a"],
+  ])("deleting %s names its user", ([entry, user]) => {
+    expect(warningsWithout(entry)).toEqual([`${entry} is removed, but is still used by ${user}`]);
+  });
+
+  test("an argument may be a use", () => {
+    expect(warningsWithout("prefix-sets prefix-set ARG")).toEqual([
+      expect.stringMatching(/peer a .*may refer to it$/u),
+    ]);
+  });
+
+  test.for([
+    ["a comment and a message", "route-policies route-policy SPARE"],
+    ["a keyword", "route-policies route-policy drop"],
+    ["a set of another type", "prefix-sets prefix-set BOTH"],
+    ["another number", "accesses access 7"],
+    ["a word that selects", "lldp interface all"],
+    ["a number that identifies no filter", "area 0"],
+  ])("%s is no use", ([, entry]) => {
+    expect(warningsWithout(entry)).toEqual([]);
+  });
+});
+
 describe("a tenant", () => {
   const tenantDocuments = async (more: object): Promise<string[]> => {
     const lab = await router({ ...TENANT, ...more });
@@ -151,6 +252,13 @@ describe("on a CLI device", () => {
     const kept = "line vty 0 4\n access-class PEERS in\nip msdp sa-filter in 192.0.2.9 access-list PEERS";
     const [warning] = await warnings("cisco-ios-cli", LIST, kept);
     expect(warning).toMatch(/PEERS is removed, but is still used by "access-class PEERS in" in line vty .*"ip msdp/u);
+  });
+
+  test("a numbered list is used only where the word before the number says so", async () => {
+    const kept = "ip msdp sa-filter in 192.0.2.9 list 10\nip msdp sa-filter out 192.0.2.9 list 20 ttl 10";
+    expect(await warnings("cisco-ios-cli", "access-list 10 permit 192.0.2.1", kept)).toEqual([
+      'access-list 10 is removed, but is still used by "ip msdp sa-filter in 192.0.2.9 list 10"',
+    ]);
   });
 
   test("a block without a pattern has users too", async () => {
