@@ -13,14 +13,11 @@ export function inSequence(clauses: readonly ConfigNode[]): ConfigNode[] {
   return [...clauses].sort((a, b) => sequenceOf(a) - sequenceOf(b));
 }
 
-/**
- * Depends on the first entry that decides, with all its lines, so that it outlasts the map's own resource. Alone, that
- * entry passes no route that the whole map rejects. A map that `isAttached` already may be missing.
- */
+/** Depends on the first entry, so that the map outlasts its own resource. A map that `isAttached` already may be missing. */
 export function requireRouteMap(root: ConfigNode, name: string, isAttached: boolean): void {
   const clauses = inSequence(root.entries(ROUTE_MAP).filter(({ key }) => key === name));
   if (clauses.length === 0 && !isAttached) root.at(ROUTE_MAP).waitFor(`route map ${name}`);
-  const first = clauses.find((clause) => !clause.isDeleted && !clause.exists("on-match-next"));
+  const first = clauses.find(({ isDeleted }) => !isDeleted);
   if (first === undefined) return;
   for (const node of [first, ...linesIn(first)]) if (!node.isDeleted) node.dependOn("");
 }

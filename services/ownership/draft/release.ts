@@ -3,9 +3,10 @@
  * owns or depends on it or a descendant, and no remaining leafref needs it. A kept item keeps its value, and a kept entry
  * its type; earlier values are not restored. Unowned items outside a removed entry are never deleted, except an entry that was only
  * state. The set of kept items is computed to a fixpoint first, because keeping one may keep its ancestors and leafref
- * targets.
+ * targets. A filter in use is kept whole.
  */
-import { isAtOrBelow, parentPathText } from "../../../model/path.ts";
+import { grouped } from "../../../model/grouped.ts";
+import { isAtOrBelow, isWithin, parentPathText } from "../../../model/path.ts";
 import { itemValue, needsNode } from "./assert-yields.ts";
 import type { ServiceLink } from "../../desired-state.ts";
 import type { DeviceDraft } from "./device-draft.ts";
@@ -13,6 +14,7 @@ import type { Explanation, Keeper } from "../explanation.ts";
 import { Referrers } from "../checks/referrers.ts";
 import { removeStateEntries } from "./state-entries.ts";
 import { removeItem } from "./delete-nodes.ts";
+import { filterEntryOf, filterOf, useOf } from "./used-filters.ts";
 
 type KeptReason = Extract<Explanation, { readonly kind: "kept" }>["reason"];
 
@@ -20,6 +22,8 @@ interface Stay {
   readonly reason: KeptReason;
   readonly keepers: readonly Keeper[];
   readonly referrers: readonly string[];
+  /** The entry of its filter has the explanation. */
+  readonly isPart?: boolean;
 }
 
 /** Releases links that were already taken out of the draft. Needs a draft in which everything new is asserted. */
@@ -83,9 +87,13 @@ function decideStays(
   const fate = fateOf(owned, stays);
   // Children come first, so that a chain of entries is decided in one pass.
   let undecided = open.sort((a, b) => b.link.path.length - a.link.path.length);
-  for (let before = -1; before !== undecided.length; ) {
-    before = undecided.length;
+  const filters = grouped(owned.values(), ({ path }) => filterOf(path) ?? "");
+  for (let before = -1; before !== stays.size; ) {
+    before = stays.size;
+    for (const [filter, links] of filters)
+      if (filter !== "") keepUsedFilter(draft, { filter, links }, stays, neededIn(fate, referrers));
     undecided = undecided.filter((each) => {
+      if (stays.has(each.link.path)) return false;
       const stay = reasonToStay(each, fate, referrers);
       if (stay !== undefined) stays.set(each.link.path, stay);
       return stay === undefined;
@@ -96,6 +104,39 @@ function decideStays(
     if (stay !== undefined) stays.set(link.path, stay);
   }
   return stays;
+}
+
+interface ReleasedFilter {
+  readonly filter: string;
+  readonly links: readonly ServiceLink[];
+}
+
+/** All released nodes stay if an outermost entry stays only for its users. An entry that is added to a filter is still deleted. */
+function keepUsedFilter(
+  draft: DeviceDraft,
+  { filter, links }: ReleasedFilter,
+  stays: Map<string, Stay>,
+  needing: (path: string) => readonly string[],
+): void {
+  const staying = links.filter(({ path }) => stays.has(path) && filterEntryOf(path) === path);
+  if (staying.length === 0) return;
+  const released = new Set(links.map(({ path }) => path));
+  const swept = new Set(links.filter(({ scope }) => scope === "subtree").map(({ path }) => path));
+  const isGivenUp = (path: string): boolean =>
+    released.has(path) || isWithin(path, swept) || draft.item(path)?.retained === true;
+  const [use] = staying
+    .filter(({ path }) => !hasOwner(draft, path) && contentsOf(draft, path).every(isGivenUp))
+    .flatMap(({ path }) => useOf(draft, path, needing) ?? []);
+  if (use === undefined) return;
+  const reason = use.keepers.length > 0 ? "linked" : "referenced";
+  for (const path of released)
+    if (!stays.has(path)) stays.set(path, { ...use, reason, isPart: filterEntryOf(path) !== path });
+  const unowned = draft.subtree(filter).filter((path) => !released.has(path) && !hasOwner(draft, path));
+  for (const path of unowned) if (isWithin(path, swept) && draft.item(path)?.item.kind !== "order") draft.retain(path);
+}
+
+function hasOwner(draft: DeviceDraft, path: string): boolean {
+  return draft.linksAt(path).some((link) => link.relation === "owns" && link.absent !== true);
 }
 
 /** The type that ends with its entry stays while the entry is retained. Without it, a MAC-VRF would be a default instance. */
@@ -179,10 +220,13 @@ function reasonToStay({ link, below, targets }: Candidate, fate: Fate, referrers
   if (staying.length > 0) return { reason: "holds-others", keepers: [], referrers: staying };
   const unowned = link.scope === "node" ? below.filter((path) => !fate.isDeleted(path)) : [];
   if (unowned.length > 0) return { reason: "holds-unowned", keepers: [], referrers: unowned };
-  // An item that stays keeps its ancestors, even if these are not decided yet.
-  const remains = (path: string): boolean => fate.stays(path) || !fate.isDeleted(path);
-  const referring = [...new Set(targets.flatMap((path) => referrers.needing(path, remains)))].sort();
+  const referring = [...new Set(targets.flatMap(neededIn(fate, referrers)))].sort();
   return referring.length > 0 ? { reason: "referenced", keepers: [], referrers: referring } : undefined;
+}
+
+/** Gives the remaining leafrefs that need a node. An item that stays keeps its ancestors, even if these are not decided yet. */
+function neededIn(fate: Fate, referrers: Referrers): (path: string) => readonly string[] {
+  return (path) => referrers.needing(path, (each) => fate.stays(each) || !fate.isDeleted(each));
 }
 
 /** The descendants, without order items: those follow the entries that they order. */
@@ -200,6 +244,7 @@ function keep(draft: DeviceDraft, link: ServiceLink, stay: Stay, explain: Explan
   const present = draft.item(link.path);
   if (present === undefined) return;
   if (isRetained(link, stay)) draft.retain(link.path);
+  if (stay.isPart === true) return;
   explain.push({
     kind: "kept",
     device: link.device,
@@ -252,16 +297,25 @@ function releaseRetained(
       if (!releasedAtOrBelow.has(at)) releasedAtOrBelow.set(at, link);
   }
   const exists = (path: string): boolean => draft.item(path) !== undefined;
+  const stillReferring = (path: string): readonly string[] =>
+    referrers.of(path).filter((each) => exists(each) && !isAtOrBelow(each, path));
+  const causeAt = (path: string): ServiceLink | undefined =>
+    releasedAtOrBelow.get(path) ?? (stillReferring(path).length < referrers.of(path).length ? released[0] : undefined);
+  const causeInFilter = (filter: string): ServiceLink | undefined => {
+    const cause = draft.subtree(filter).map(causeAt).find(Boolean);
+    return cause && !useOf(draft, filter, (path) => referrers.needing(path, exists)) ? cause : undefined;
+  };
   for (let again = true; again; ) {
     again = false;
-    for (const path of draft.retained()) {
+    const retained = draft.retained();
+    const filters = new Set(retained.flatMap((path) => (filterEntryOf(path) === path && filterOf(path)) || []));
+    const causes = new Map(Array.from(filters, (filter) => [filter, causeInFilter(filter)]));
+    for (const path of retained) {
       if (!exists(path) || isTypeOfRetained(draft, path)) continue;
-      const referring = referrers.of(path);
-      const stillReferring = referring.filter((each) => exists(each) && !isAtOrBelow(each, path));
-      const near = releasedAtOrBelow.get(path);
-      const concerned = near ?? (stillReferring.length < referring.length ? released[0] : undefined);
+      const filter = filterOf(path) ?? "";
+      const concerned = causes.has(filter) ? causes.get(filter) : causeAt(path);
       if (concerned === undefined) continue;
-      for (const each of [path, ...stillReferring]) draft.addToReadSet(each);
+      for (const each of [path, ...stillReferring(path)]) draft.addToReadSet(each);
       if (referrers.needing(path, (each) => exists(each) && !isAtOrBelow(each, path)).length > 0) continue;
       const contents = contentsOf(draft, path);
       if (

@@ -355,7 +355,7 @@ export function iosxeSuite(release: "16.9" | "16.12" | "17.15", paths: readonly 
     ]);
     expect(specs("PrefixList")).toMatchObject([{ entries }]);
     lab.remove("l");
-    expect(specs("PrefixList")).toMatchObject([{ entries: entries.slice(0, 1) }]);
+    expect(specs("PrefixList")).toMatchObject([{ entries }]);
   });
 
   test("a new next hop replaces the old one at its distance", async () => {
