@@ -61,8 +61,9 @@ test("edits, dependencies and removal apply to both forms", async () => {
   expect(prefixes()).toBe("10.2 10.3 10.2 10.3");
   const statements = [{ name: 10, match: { prefixList: "own" }, action: "accept" }];
   await lab.put([resource("RoutingPolicy", "out", { name: "out", statements })]);
+  const whole = prefixes();
   lab.remove("own");
-  expect(prefixes()).toBe("10.2 10.2");
+  expect(prefixes()).toBe(whole);
   lab.remove("out");
   expect(lab.text()).not.toContain("own");
 });
