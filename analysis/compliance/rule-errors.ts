@@ -138,12 +138,14 @@ function subjectError(
 ): Diagnostic {
   const refusals = readers.filter((each) => "reason" in each);
   const why = refusals.find(({ reason }) => reason !== "not-in-model") ?? refusals[0];
-  return sourceError(
+  const error = sourceError(
     "compliance-subject" satisfies RuleDiagnosticCode,
     `${subject} cannot be checked on any device of rule ${rule.name}: ${why?.message ?? "none is imported"}`,
     rule.positionOf(field),
     why?.diagnostics?.[0]?.expected,
   );
+  const lacksKind = why !== undefined && "kind" in rule.subject;
+  return lacksKind ? { ...error, remedy: "check a path or lines of these devices instead, or delete the rule" } : error;
 }
 
 /** A waiver that can cover nothing would be a silent mistake. */
