@@ -22,7 +22,8 @@ export interface Pulled {
 
 export async function pull(files: PullFiles, sources: PullSources): Promise<Pulled> {
   const { goal, before } = sources;
-  const taken = [...sources.taken, ...files.documents.instances.map(({ name }) => name)];
+  // A put leaves a removed service removed, so a new document cannot have its name.
+  const taken = [...sources.taken, ...[...files.documents.instances, ...sources.newer].map(({ name }) => name)];
   const proposals = await proposeChanges(goal, sources, taken);
   const earlier = before && (await proposeChanges(before, sources, taken));
   const known = new Set(earlier?.proposed.map(proposalKey));

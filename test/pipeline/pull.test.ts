@@ -252,6 +252,14 @@ test("a newer put, a removal and a revert reach the files, beside an edit of the
   expect([plan.operations, plan.text.includes("Not corrected")]).toEqual([1, false]);
 });
 
+test("an object that outlives its service gets a new document, which a second pull keeps", async () => {
+  const net = await Network.adopted("w", ["w1"]);
+  await net.apply("service", "remove", "vlan-40-w1", "--keep");
+  const { lines } = await net.pull();
+  expect(lines).toEqual(["-name: vlan-40-w1", expect.stringMatching(/^\+name: vlan-40-w1-/u)]);
+  await net.expectSettled("w");
+});
+
 test("a template's service gets a parameter edit, or is named", async () => {
   await site.imported(["f1"]);
   const net = new Network(site, "f");

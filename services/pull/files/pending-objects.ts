@@ -36,12 +36,13 @@ export class PendingObjects {
   }
 
   async #objectsOn(device: PullDevice): Promise<ReadonlyMap<string, InstanceDocument>> {
-    const { goal, edited } = this.#sources;
+    const { goal, edited, newer } = this.#sources;
+    const removed = new Set(newer.filter(({ stored }) => stored === undefined).map(documentId));
     const applied = new Set(goal.services.flatMap(({ name, targets }) => (targets.includes(device.id) ? name : [])));
     const pending = this.#directory.instances.filter(
       (each) =>
         each.ownDefinition !== undefined &&
-        (edited.has(documentId(each)) || !applied.has(each.name)) &&
+        (edited.has(documentId(each)) || !(applied.has(each.name) || removed.has(documentId(each)))) &&
         each.targets.some(({ name }) => selects(name, device)),
     );
     const objects = new Map<string, InstanceDocument>();
