@@ -11,6 +11,7 @@ absentFeatures:
   srl_nokia-features:
     - bgp-multipath-maximum-paths-limit-128
     - fpcx
+    - future-0-0
     - ixr-dnx
     - platform-7215-a1
     - platform-7220-d1

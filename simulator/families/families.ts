@@ -157,6 +157,7 @@ export const families: Readonly<Record<FamilyName, Family>> = {
       "srl_nokia-features": [
         "bgp-multipath-maximum-paths-limit-128",
         "fpcx",
+        "future-0-0",
         "ixr-dnx",
         "platform-7215-a1",
         "platform-7220-d1",

@@ -16,10 +16,8 @@ function junos(title: string, base: string, platform: string): FamilyCase {
 
 function srlinux(version: string): FamilyCase {
   const moduleFaults = [families["nokia-srlinux"].dialectMusts];
-  // Only Nokia's development builds have it.
-  const absentFeatures = { "srl_nokia-features": ["future-0-0"] };
   const paths = [`nokia/srlinux-yang-models@v${version}`];
-  return { ...release(`SR Linux ${version}`, "srlinux", paths), moduleFaults, absentFeatures };
+  return { ...release(`SR Linux ${version}`, "srlinux", paths), moduleFaults };
 }
 
 /** `unordered` has the lists whose order the modules do not store. */

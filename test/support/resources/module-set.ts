@@ -17,8 +17,6 @@ export interface ModuleSet {
   readonly implement: RegExp;
   /** A CLI profile, whose dialect is the only module. */
   readonly profile?: string;
-  /** By module: features that the device lacks, besides those that its profile names. */
-  readonly absentFeatures?: Readonly<Record<string, readonly string[]>>;
 }
 
 export const RESOURCE_MODULES = {
@@ -47,10 +45,7 @@ export async function compileSet(set: ModuleSet): Promise<Schema> {
   if (set.profile !== undefined) return (await cliModel(set.profile)).schema;
   const { sources, implemented } = await readSet(set);
   const implement = implemented.map((each) => ({ name: moduleName(each) }));
-  const absent = { ...(await absentFeatures(undefined)) };
-  for (const [module, names] of Object.entries(set.absentFeatures ?? {}))
-    absent[module] = [...(absent[module] ?? []), ...names];
-  const features = { allExcept: new Map(), absent };
+  const features = { allExcept: new Map(), absent: await absentFeatures(undefined) };
   const key = createHash("sha256")
     .update(JSON.stringify([sources, implement, features.absent]))
     .digest("hex");
