@@ -1,4 +1,5 @@
 /** The registry of model families. No other file outside `families/` may import one. */
+import { getOrCreate } from "../model/grouped.ts";
 import type { DataSchemaNode } from "../model/schema.ts";
 import { eosCli, iosCli } from "./families/cli/family.ts";
 import { frr } from "./families/frr/family.ts";
@@ -41,19 +42,20 @@ export const KINDS: ReadonlyMap<string, Kind> = new Map<string, Kind>([
   [NATIVE, nativeKind],
 ]);
 
+const CAPABILITIES = new WeakMap<ModelFamily, ReadonlyMap<string, Capability>>();
+
 export function capabilitiesOf(family: ModelFamily): ReadonlyMap<string, Capability> {
-  return new Map<string, Capability>([
-    ...Object.entries(family.kinds),
-    ...vendorKindsOf(family),
-    [NATIVE, nativeCapability],
-  ]);
+  const all = (): ReadonlyMap<string, Capability> =>
+    new Map<string, Capability>([
+      ...Object.entries(family.kinds),
+      ...vendorKindsOf(family),
+      [NATIVE, nativeCapability],
+    ]);
+  return getOrCreate(CAPABILITIES, family, all);
 }
 
-const CAPABILITIES = new Map(RECORDED_FAMILIES.map((family) => [family, capabilitiesOf(family)]));
-
-/** For one of `RECORDED_FAMILIES`. Unlike `capabilitiesOf`, it is cheap enough to ask for each service and device. */
 export function capabilityOf(family: ModelFamily, kind: string): Capability | undefined {
-  return CAPABILITIES.get(family)?.get(kind);
+  return capabilitiesOf(family).get(kind);
 }
 
 function vendorKindsOf({ name, vendorKinds = {} }: ModelFamily): [string, Kind & Capability][] {

@@ -19,11 +19,15 @@ export function identityOf({ key }: ListField, item: unknown): string {
 
 export function valuesAt(spec: unknown, field: string): readonly unknown[] {
   let values = [spec];
-  for (const step of field.split("."))
-    values = values.flat().flatMap((each): unknown[] => {
-      const value: unknown = typeof each === "object" && each !== null ? Reflect.get(each, step) : undefined;
-      return value === undefined ? [] : [value];
-    });
+  for (const step of field.includes(".") ? field.split(".") : [field]) {
+    const members: unknown[] = [];
+    for (const value of values)
+      for (const each of Array.isArray(value) ? value : [value]) {
+        const member: unknown = typeof each === "object" && each !== null ? Reflect.get(each, step) : undefined;
+        if (member !== undefined) members.push(member);
+      }
+    values = members;
+  }
   return values;
 }
 

@@ -51,7 +51,13 @@ export function mapResource(
   for (const { field, message } of kind.refusals?.(spec, present?.spec) ?? [])
     root.refuse("InvalidArgument", field, message);
   const request: ResourceRequest<unknown> = {
-    ...{ root, providerConfig, previous, present, existing, exclusive, isRepair },
+    root,
+    providerConfig,
+    previous,
+    present,
+    existing,
+    exclusive,
+    isRepair,
     layout: resource.layout ?? {},
     spec: withDefaults(spec, existing ? lastRule(resource, present?.spec, root) : kind.defaults?.(spec)),
     dropped: (field) => dropped.get(field) ?? [],
@@ -63,10 +69,10 @@ export function mapResource(
   if (exclusive === true) watchLists(resource.replaced ?? [], { kind, capability, request, mapping, objects });
   const stored = storedNodes(mapping);
   return {
+    staysDisabled: staysDisabled(kind, spec, existing),
     ...mapping,
     items: [...stored.items, ...unlisted],
     errors: distinct(mapping.errors.length > 0 ? mapping.errors : stored.errors),
-    staysDisabled: staysDisabled(kind, spec, existing),
   };
 }
 

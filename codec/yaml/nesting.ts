@@ -5,6 +5,8 @@
  */
 import { Lexer } from "yaml";
 
+type Limits = Readonly<Record<"levels" | "tokens", number>>;
+
 /** 1-based. */
 export interface TooMuch {
   readonly what: "levels" | "tokens";
@@ -17,10 +19,8 @@ export interface TooMuch {
  * never does. Levels of flow style are its brackets. Block style needs one more column or one more indicator on a line for each level, so a line's indent
  * beyond what people write is too deep as well.
  */
-export function tooMuchAt(
-  text: string,
-  limits: { readonly levels: number; readonly tokens: number },
-): TooMuch | undefined {
+export function tooMuchAt(text: string, limits: Limits): TooMuch | undefined {
+  if (isSmall(text, limits)) return undefined;
   let line = 1;
   let column = 1;
   let brackets = 0;
@@ -43,4 +43,10 @@ export function tooMuchAt(
     }
   }
   return undefined;
+}
+
+/** It lacks the characters to exceed a limit, so it need not be lexed twice. */
+function isSmall(text: string, { levels, tokens }: Limits): boolean {
+  if (text.length > tokens || text.includes(" ".repeat(4 * levels))) return false;
+  return (text.match(/[[{?-]/gu)?.length ?? 0) <= levels;
 }

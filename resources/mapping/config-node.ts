@@ -5,22 +5,13 @@ import {
   type Problem,
   ROOT,
   type Scalar,
-  childLocation,
+  descendant,
   parentOf,
   typedValue,
   unsupported,
 } from "./location.ts";
-import {
-  type BridgeIds,
-  type ConfigView,
-  type EntrySearch,
-  type FieldMeaning,
-  type Mapping,
-  type ResourceItem,
-  newMapping,
-} from "./mapping.ts";
-import { EntryIndexes } from "./entry-indexes.ts";
-import { getOrCreate } from "../../model/grouped.ts";
+import type { BridgeIds, ConfigView, FieldMeaning, Mapping, ResourceItem } from "./mapping.ts";
+import { type KeyedList, entriesWithKey } from "./entry-indexes.ts";
 import type { ResourceError } from "./errors.ts";
 import type { EntryFilter } from "../../model/exclusive-list.ts";
 import { entryFilter } from "./exclusive.ts";
@@ -35,13 +26,9 @@ type LeafValue = Scalar | { readonly secretRef: string; readonly encoding?: stri
 /** A secret reference that keeps the device's present secret. */
 export const EXISTING_SECRET = { secretRef: "existing" } as const;
 
-/** A way to find the entries of a list. Make it a constant, because it identifies the index. */
-export interface EntryKeys {
-  /** From the root, through all entries of the lists above it. */
-  readonly list: string;
-  /** It may read any values and entries, but neither their owners nor `bridgeIds`. */
-  readonly keysOf: (entry: ConfigNode, root: ConfigNode) => readonly (Scalar | undefined)[];
-}
+export type EntryKeys = KeyedList<ConfigNode>;
+
+type Position = Location | (Problem & { readonly field?: string });
 
 /**
  * A position in a device's configuration, through which a family reads desired state and yields data nodes.
@@ -49,10 +36,10 @@ export interface EntryKeys {
  */
 export class ConfigNode {
   readonly #mapping: Mapping;
-  readonly #at: Location | (Problem & { readonly field?: string });
+  readonly #at: Position;
   readonly #field: string;
 
-  constructor(mapping: Mapping, at: Location | (Problem & { readonly field?: string }) = ROOT, field = "") {
+  constructor(mapping: Mapping, at: Position = ROOT, field = "") {
     this.#mapping = mapping;
     this.#at = at;
     this.#field = field;
@@ -60,17 +47,7 @@ export class ConfigNode {
 
   /** A descendant. `keys` belong to the last step; the empty path is this node. */
   at(path: string, ...keys: readonly Scalar[]): ConfigNode {
-    const steps = stepsOf(path);
-    let at = this.#at;
-    let left = steps.length;
-    for (const step of steps) {
-      if ("reason" in at) break;
-      left -= 1;
-      at = childLocation(this.#mapping.schema, at, step, left === 0 ? keys : NO_KEYS);
-      // One bad step is one error, however many fields are written below it.
-      if ("reason" in at) at = { reason: at.reason, message: at.message, field: this.#field };
-    }
-    return new ConfigNode(this.#mapping, at, this.#field);
+    return new ConfigNode(this.#mapping, this.#below(path, keys), this.#field);
   }
 
   /** The entry of this leaf-list with that value. An invalid value is reported when it is written. */
@@ -197,12 +174,12 @@ export class ConfigNode {
   }
 
   exists(path = ""): boolean {
-    const at = this.at(path).#at;
+    const at = this.#below(path);
     return "text" in at && this.#mapping.desired.has(at);
   }
 
   value(path: string): string | undefined {
-    const at = this.at(path).#at;
+    const at = this.#below(path);
     return "text" in at ? this.#mapping.desired.get(at)?.value : undefined;
   }
 
@@ -214,7 +191,7 @@ export class ConfigNode {
 
   /** The leaf's value, else its default in the device's modules. An identity comes without its module. */
   effective(path: string): string | undefined {
-    const at = this.at(path).#at;
+    const at = this.#below(path);
     if ("reason" in at || at.schema?.kind !== "leaf") return undefined;
     const text = this.value(path) ?? at.schema.defaultText;
     return at.schema.type.kind === "identityref" ? text?.replace(/^.*:/u, "") : text;
@@ -222,7 +199,7 @@ export class ConfigNode {
 
   /** The leaf's default in the device's modules. */
   defaultOf(path: string): string | undefined {
-    const at = this.at(path).#at;
+    const at = this.#below(path);
     return "schema" in at && at.schema?.kind === "leaf" ? at.schema.defaultText : undefined;
   }
 
@@ -234,7 +211,7 @@ export class ConfigNode {
 
   /** The same for a leaf that also takes names for its numbers, as an enumeration. */
   numeric(path: string): number | undefined {
-    const at = this.at(path).#at;
+    const at = this.#below(path);
     const types = "schema" in at && at.schema?.kind === "leaf" ? simpleTypesOf(at.schema.type) : [];
     const names = types.flatMap((type) => (type.kind === "enumeration" ? type.enums : []));
     const text = this.value(path);
@@ -248,7 +225,7 @@ export class ConfigNode {
 
   /** The entries of a list or leaf-list in their order, or those of all lists directly in a container. */
   entries(path: string): ConfigNode[] {
-    const at = this.at(path).#at;
+    const at = this.#below(path);
     if ("reason" in at || at.schema === undefined) return [];
     const { desired } = this.#mapping;
     const found = at.schema.kind === "container" ? desired.children(at) : desired.children(parentOf(at), at.schema);
@@ -257,7 +234,7 @@ export class ConfigNode {
 
   /** The entries of a list that have this descendant, or one of these keys. It is faster than filtering `entries`. */
   entriesWith(list: string, descendant: string, orKeys: ReadonlySet<string> = new Set()): ConfigNode[] {
-    const at = this.at(list).#at;
+    const at = this.#below(list);
     if ("reason" in at) return [];
     const sought = this.at(list).at(descendant).schema;
     const mayHave = mayContain((schema) => schema === sought);
@@ -270,19 +247,10 @@ export class ConfigNode {
 
   /** The entries that have this key, in their order. Its cost does not grow with the list. Call it on the root. */
   entriesBy(index: EntryKeys, key: Scalar): ConfigNode[] {
-    const list = this.at(index.list).#at;
+    const list = this.#below(index.list);
     if ("reason" in list) return [];
-    const { schema, desired } = this.#mapping;
-    const keysOf: EntrySearch["keysOf"] = (entry, view) => {
-      const mapping = newMapping({ schema, desired: view }, true);
-      const keys = index.keysOf(new ConfigNode(mapping, entry), new ConfigNode(mapping));
-      return keys.flatMap((each) => (each === undefined ? [] : String(each)));
-    };
-    const search = { id: index, list, keysOf, key: String(key) };
-    const hasKey = (entry: Location): boolean => keysOf(entry, desired).includes(search.key);
-    const own = indexesOf(this.#mapping);
-    const found = (desired.candidates?.(search) ?? own.candidates(search)).filter(hasKey);
-    return (found.length > 1 ? own.inOrder(found, search) : found).map((each) => this.#node(each));
+    const nodeAt = (mapping: Mapping, at: Location): ConfigNode => new ConfigNode(mapping, at);
+    return entriesWithKey(this.#mapping, { index, list, key: String(key) }, nodeAt).map((each) => this.#node(each));
   }
 
   /** The values of a leaf-list, the first keys of a list, or the value of a leaf. */
@@ -421,7 +389,7 @@ export class ConfigNode {
 
   /** Deletes a node with its content in this put, unless another service needs it. It may return later. */
   drop(path = ""): void {
-    const at = this.at(path).#at;
+    const at = this.#below(path);
     if ("reason" in at || !this.#mapping.desired.has(at)) return;
     this.#mapping.drops.push(at.text);
     // A container without presence exists only through its content.
@@ -541,6 +509,13 @@ export class ConfigNode {
     if (message !== undefined) this.warn(field, message);
   }
 
+  #below(path: string, keys: readonly Scalar[] = NO_KEYS): Position {
+    if (path === "" || "reason" in this.#at) return this.#at;
+    const at = descendant(this.#mapping.schema, this.#at, path, keys);
+    // One bad step is one error, however many fields are written below it.
+    return "reason" in at ? { reason: at.reason, message: at.message, field: this.#field } : at;
+  }
+
   #node(at: Location): ConfigNode {
     return new ConfigNode(this.#mapping, at, this.#field);
   }
@@ -565,12 +540,12 @@ export class ConfigNode {
     }
     const value = typedValue(this.#mapping.schema, schema, given);
     if ("reason" in value) return { field, ...value };
-    if (schema.kind === "leaf") return { ...item, value };
+    if (schema.kind === "leaf") return { path, text, schema, field, relation: "owns", value };
     const entry = [
       ...path.slice(0, -1),
       { kind: "leaf-list-entry", module: schema.module, name: schema.name, value: value.text } as const,
     ];
-    return { ...item, path: entry, text: formatInstancePath(entry), value };
+    return { path: entry, text: formatInstancePath(entry), schema, field, relation: "owns", value };
   }
 
   #yield(result: ResourceItem | ResourceError): void {
@@ -579,26 +554,7 @@ export class ConfigNode {
   }
 }
 
-const ownIndexes = new WeakMap<Mapping, EntryIndexes>();
-
-/** Its view does not change during one mapping. */
-function indexesOf(mapping: Mapping): EntryIndexes {
-  return getOrCreate(ownIndexes, mapping, () => new EntryIndexes(mapping.desired));
-}
-
 const NO_KEYS: readonly Scalar[] = [];
-const MAX_SPLIT_PATHS = 5000;
-const splitPaths = new Map<string, readonly string[]>();
-
-/** Families use few paths, each for every list entry. */
-function stepsOf(path: string): readonly string[] {
-  let steps = splitPaths.get(path);
-  if (steps === undefined) {
-    steps = path === "" ? [] : path.split("/");
-    if (splitPaths.size < MAX_SPLIT_PATHS) splitPaths.set(path, steps);
-  }
-  return steps;
-}
 
 function sameMeaning(meaning: (text: string) => unknown, present: string, given: Scalar): boolean {
   const meant = meaning(String(given));

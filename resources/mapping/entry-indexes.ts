@@ -13,8 +13,38 @@
 import { getOrCreate } from "../../model/grouped.ts";
 import { parentPathText, schemaPathOf } from "../../model/path.ts";
 import type { DataSchemaNode } from "../../model/schema.ts";
-import { type Location, ROOT, locationBelow } from "./location.ts";
-import type { ConfigView, EntrySearch } from "./mapping.ts";
+import { type Location, ROOT, type Scalar, locationBelow } from "./location.ts";
+import { type ConfigView, type EntrySearch, type Mapping, newMapping } from "./mapping.ts";
+
+/** A way to find the entries of a list. Make it a constant, because it identifies the index. */
+export interface KeyedList<Node> {
+  /** From the root, through all entries of the lists above it. */
+  readonly list: string;
+  /** It may read any values and entries, but neither their owners nor `bridgeIds`. */
+  readonly keysOf: (entry: Node, root: Node) => readonly (Scalar | undefined)[];
+}
+
+/** For a view without indexes, and for the order of entries. A view does not change during one mapping. */
+const ownIndexes = new WeakMap<Mapping, EntryIndexes>();
+
+/** In their order. */
+export function entriesWithKey<Node>(
+  mapping: Mapping,
+  { index, list, key }: Pick<EntrySearch, "list" | "key"> & { readonly index: KeyedList<Node> },
+  nodeAt: (mapping: Mapping, at: Location) => Node,
+): readonly Location[] {
+  const { schema, desired } = mapping;
+  const keysOf: EntrySearch["keysOf"] = (entry, view) => {
+    const reading = newMapping({ schema, desired: view }, true);
+    const keys = index.keysOf(nodeAt(reading, entry), nodeAt(reading, ROOT));
+    return keys.filter((each) => each !== undefined).map(String);
+  };
+  const search = { id: index, list, keysOf, key };
+  const own = (): EntryIndexes => getOrCreate(ownIndexes, mapping, () => new EntryIndexes(desired));
+  const candidates = desired.candidates?.(search) ?? own().candidates(search);
+  const found = candidates.filter((entry) => keysOf(entry, desired).includes(key));
+  return found.length > 1 ? own().inOrder(found, search) : found;
+}
 
 interface Index {
   readonly byKey: Map<string, Set<Location>>;
@@ -39,10 +69,12 @@ export class EntryIndexes {
   candidates(search: EntrySearch, assumed: readonly Location[] = []): readonly Location[] {
     const index = getOrCreate(this.#indexes, search.id, () => this.#newIndex(search));
     for (const entry of index.outdated) this.#enter(entry, index, search);
-    index.outdated.clear();
+    if (index.outdated.size > 0) index.outdated.clear();
+    const known = [...(index.byKey.get(search.key) ?? [])];
+    if (assumed.length === 0) return known;
     const reads = assumed.flatMap(({ text }) => [text, childrenOf(parentPathText(text))]);
     const affected = reads.flatMap((read) => [...(index.readers.get(read) ?? [])]);
-    return [...new Set([...(index.byKey.get(search.key) ?? []), ...affected])];
+    return [...new Set([...known, ...affected])];
   }
 
   /** Only for a view that does not change. */

@@ -1,6 +1,13 @@
 /** Steps through a device's schema by local names, and types keys and values on the way. */
 import { getOrCreate } from "../../model/grouped.ts";
-import { type InstancePath, type KeyValue, type PathSegment, formatSegment, parentPathText } from "../../model/path.ts";
+import {
+  type InstancePath,
+  type KeyValue,
+  type PathSegment,
+  formatSegment,
+  parentPathText,
+  predicate,
+} from "../../model/path.ts";
 import {
   type DataSchemaNode,
   type LeafListSchema,
@@ -31,21 +38,21 @@ export function parentOf({ path, text, schema }: Location): Location {
   return path.length < 2 ? ROOT : { path: path.slice(0, -1), text: parentPathText(text), schema: schema?.parent };
 }
 
-/** `step` may list alternatives, newest revision first: `new-name|old-name`. */
-export function childLocation(
-  schema: Schema,
-  parent: Location,
-  step: string,
-  keys: readonly Scalar[],
-): Location | Problem {
-  const { node, words, plain } = resolveStep(schema, parent.schema, step);
-  if (node === undefined) return unsupported(`${parent.text}/${words}${featureNote(schema, parent.schema, step)}`);
-  const segment = keys.length === 0 && plain ? plain : entrySegment(schema, node, keys);
-  if ("reason" in segment) return segment;
+/** `keys` belong to the last step. A step may list alternatives, newest revision first: `new-name|old-name`. */
+export function descendant(schema: Schema, from: Location, steps: string, keys: readonly Scalar[]): Location | Problem {
+  const route = routeFrom(schema, from.schema, steps);
+  if (typeof route === "string") return unsupported(from.text + route);
+  if (keys.length === 0 && from.path.length === 0) return route;
+  const path = from.path.concat(route.path);
+  const text = from.text + route.text;
+  if (keys.length === 0) return { path, text, schema: route.schema };
+  const entry = entrySegment(schema, route.schema, keys);
+  if ("reason" in entry) return entry;
+  path[path.length - 1] = entry;
   return {
-    path: [...parent.path, segment],
-    text: `${parent.text}/${formatSegment(segment, parent.schema?.module)}`,
-    schema: node,
+    path,
+    text: text + entry.keys.map(({ name, value }) => predicate(name, value)).join(""),
+    schema: route.schema,
   };
 }
 
@@ -62,32 +69,42 @@ function featureNote(schema: Schema, parent: DataSchemaNode | undefined, step: s
   return absence?.kind === "feature" ? `: it is ${absence.reason}; if the device has it, set its --features` : "";
 }
 
-interface Step {
-  readonly node: DataSchemaNode | undefined;
-  /** Its names, for an error. */
-  readonly words: string;
-  /** Its segment without keys. Paths share this object, which `nodeFinder` relies on for its speed. */
-  readonly plain: PathSegment | undefined;
+/** A location relative to a schema node. Paths share its segments, which `nodeFinder` relies on for its speed. */
+interface Route extends Location {
+  readonly schema: DataSchemaNode;
 }
 
-/** Reading a device's resources takes the same steps below every list entry. */
-const STEPS = new WeakMap<object, Map<string, Step>>();
+/** Mappings take the same steps below every list entry. A string is the start of a path that the schema lacks. */
+const ROUTES = new WeakMap<object, Map<string, Route | string>>();
 
-function resolveStep(schema: Schema, parent: DataSchemaNode | undefined, step: string): Step {
-  const known = STEPS.get(parent ?? schema)?.get(step);
+function routeFrom(schema: Schema, start: DataSchemaNode | undefined, steps: string): Route | string {
+  const known = ROUTES.get(start ?? schema)?.get(steps);
   if (known !== undefined) return known;
+  const route = steps.includes("/") ? joinedRoute(schema, start, steps) : firstStep(schema, start, steps);
+  getOrCreate(ROUTES, start ?? schema, () => new Map()).set(steps, route);
+  return route;
+}
+
+function joinedRoute(schema: Schema, start: DataSchemaNode | undefined, steps: string): Route | string {
+  const slash = steps.lastIndexOf("/");
+  const above = routeFrom(schema, start, steps.slice(0, slash));
+  if (typeof above === "string") return above;
+  const last = routeFrom(schema, above.schema, steps.slice(slash + 1));
+  if (typeof last === "string") return above.text + last;
+  return { path: [...above.path, ...last.path], text: above.text + last.text, schema: last.schema };
+}
+
+function firstStep(schema: Schema, parent: DataSchemaNode | undefined, step: string): Route | string {
   const names = step.split("|");
   const node = names.map((name) => childNamed(schema, parent, name)).find((each) => each?.config === true);
-  const resolved: Step = {
-    node,
-    words: names.join(" or "),
-    plain: node && { kind: "node", module: node.module, name: node.name },
-  };
-  getOrCreate(STEPS, parent ?? schema, () => new Map()).set(step, resolved);
-  return resolved;
+  if (node === undefined) return `/${names.join(" or ")}${featureNote(schema, parent, step)}`;
+  const { path, text } = locationBelow({ path: [], text: "", schema: parent }, node);
+  return { path, text, schema: node };
 }
 
-function entrySegment(schema: Schema, node: DataSchemaNode, keys: readonly Scalar[]): PathSegment | Problem {
+type EntrySegment = Extract<PathSegment, { kind: "entry" }>;
+
+function entrySegment(schema: Schema, node: DataSchemaNode, keys: readonly Scalar[]): EntrySegment | Problem {
   const { module, name } = node;
   if (node.kind !== "list" || node.keys.length !== keys.length)
     return unsupported(`list ${name} with ${String(keys.length)} keys`);

@@ -127,17 +127,19 @@ export function newMapping(
   isExisting: boolean,
 ): Mapping {
   return {
-    ...{ schema, desired, bridgeIds, isExisting, exclusive: [] },
-    ...{
-      items: [],
-      errors: [],
-      warnings: [],
-      listItems: new Map(),
-      unordered: new Set(),
-      drops: [],
-      successors: [],
-      meanings: [],
-      deviations: [],
-    },
+    schema,
+    desired,
+    bridgeIds,
+    isExisting,
+    exclusive: [],
+    items: [],
+    errors: [],
+    warnings: [],
+    listItems: new Map(),
+    unordered: new Set(),
+    drops: [],
+    successors: [],
+    meanings: [],
+    deviations: [],
   };
 }

@@ -115,9 +115,8 @@ export function effectOf(draft: DeviceDraft, changes: readonly DeviceChange[], a
     ])
     .filter(({ paths }) => paths.length > 0);
   const [only, standing] = [enforcedLists(draft, sent), parts.flatMap((part) => part.standing)];
-  const withParts = only
-    .map(({ path }) => path)
-    .filter((list) => active.some((change) => listsObjectsWithParts(change, list)));
+  const ofObjectsWithParts = new Set(active.flatMap(pathsOfObjectsWithParts));
+  const withParts = only.map(({ path }) => path).filter((list) => ofObjectsWithParts.has(list));
   const communities = active.flatMap(({ edits, yields }) => plainCommunities(edits, yields));
   return {
     services: active.map(({ service }) => service),
@@ -141,11 +140,10 @@ export function effectOf(draft: DeviceDraft, changes: readonly DeviceChange[], a
 }
 
 /** An exclusive rule deletes only what it names. */
-function listsObjectsWithParts({ edits }: DeviceChange, list: string): boolean {
-  return edits.some(
-    ({ family, resource, yields }) =>
-      capabilityOf(family, resource.rule.kind)?.partsOf !== undefined && yields.some(({ text }) => text === list),
-  );
+function pathsOfObjectsWithParts({ edits }: DeviceChange): readonly string[] {
+  return edits
+    .filter(({ family, resource }) => capabilityOf(family, resource.rule.kind)?.partsOf !== undefined)
+    .flatMap(({ yields }) => yields.map(({ text }) => text));
 }
 
 /** The device may have another entry under the same number, whose matches must not become part of the new one. */

@@ -106,6 +106,7 @@ export class SubmissionView implements ConfigView {
   }
 
   children(parent: Location, only?: DataSchemaNode): readonly Location[] {
+    if (!this.has(parent)) return [];
     const lists = getOrCreate(this.#children, parent.text || "/", () => new Map<string, readonly Location[]>());
     return getOrCreate(lists, only?.id ?? "", () => this.#findChildren(parent, only));
   }

@@ -45,6 +45,8 @@ export class DeviceDraft {
   readonly #items = new Map<string, DesiredItem | undefined>();
   /** Undefined: an item changed since `touched` was last asked. */
   #touched: readonly string[] | undefined;
+  /** Undefined: an item or a link changed since `writes` was last asked. */
+  #writes: DeviceWrites | undefined;
   /** Paths that are not in the base and have been put since. */
   readonly #added = new GrowingPaths();
   readonly #links: LinkIndex;
@@ -96,6 +98,7 @@ export class DeviceDraft {
   #set(path: string, item: DesiredItem | undefined): void {
     this.#items.set(path, item);
     this.#touched = undefined;
+    this.#writes = undefined;
   }
 
   /** Marks an item as kept after its last owner was removed. */
@@ -168,10 +171,12 @@ export class DeviceDraft {
 
   putLink(link: ServiceLink): void {
     this.#links.put(link);
+    this.#writes = undefined;
   }
 
   removeLink(link: LinkKey): void {
     this.#links.remove(link);
+    this.#writes = undefined;
   }
 
   /** Records a path that a rule's decision depends on, even if it is not written. */
@@ -241,9 +246,15 @@ export class DeviceDraft {
   }
 
   writes(): DeviceWrites {
+    const touched = this.touched();
+    this.#writes ??= this.#writesAt(touched);
+    return this.#writes;
+  }
+
+  #writesAt(touched: readonly string[]): DeviceWrites {
     const put = [];
     const remove = [];
-    for (const path of this.touched()) {
+    for (const path of touched) {
       const after = this.#items.get(path);
       if (after === undefined) remove.push(path);
       else put.push({ item: after.item, setBy: after.setBy, retained: after.retained });
