@@ -170,6 +170,8 @@ export interface NativeReading {
   readonly isSecret: (node: DataSchemaNode) => boolean;
   /** The node belongs to another document. */
   readonly isOmitted: (path: string) => boolean;
+  /** At least the entries that are not omitted, in their order. Default: all. */
+  readonly entriesOf?: (list: ConfigNode) => readonly ConfigNode[];
 }
 
 /** Undefined if a document can state nothing of it. */
@@ -234,9 +236,10 @@ export function nativeMember(
   reading: NativeReading,
 ): NativeValue | undefined {
   if (!isWritable(child, reading) || (child.kind === "leaf" && child.isKey)) return undefined;
-  const name = stepName(child, reading);
   const isMany = child.kind === "list" || child.kind === "leaf-list";
-  const nodes = (isMany ? parent.entries(name) : [parent.at(name)]).filter(({ text }) => !reading.isOmitted(text));
+  const node = parent.at(stepName(child, reading));
+  const all = isMany ? (reading.entriesOf?.(node) ?? node.entries("")) : [node];
+  const nodes = all.filter(({ text }) => !reading.isOmitted(text));
   if (!isUserOrdered(child) && nodes.every(({ key }) => /^\d+$/u.test(key)))
     nodes.sort((a, b) => Number(a.key) - Number(b.key));
   const values = nodes

@@ -13,6 +13,7 @@ import type { PreviousResource } from "../instance-details.ts";
 import type { Allocator } from "../pools/allocator.ts";
 import { type InputLog, watchedBy } from "../inputs/input-log.ts";
 import { type Steps, withoutPauses } from "../../model/steps.ts";
+import type { KnownReadings } from "../resources/native/known-readings.ts";
 import type { ServiceBridge } from "../resources/stated-bridges.ts";
 import { WorkBudget } from "../cost/work-budget.ts";
 
@@ -77,6 +78,8 @@ export interface InstanceTarget extends CompileTarget {
   readonly readRules?: ReadRules | undefined;
   /** The bridges that its services name. Default: those of `ResourceOptions.services`. */
   readonly bridges?: readonly ServiceBridge[];
+  /** Shared by several compilations for this device. */
+  readonly readings?: KnownReadings | undefined;
 }
 
 export interface ResourceOptions {

@@ -6,6 +6,7 @@ import type { DeviceConfig } from "../../resources/read-resources.ts";
 import { deviceVariables } from "../compile/expression.ts";
 import type { DefinitionDocument } from "../documents/document-types.ts";
 import { SubmissionView } from "../resources/desired-view.ts";
+import { KnownReadings } from "../resources/native/known-readings.ts";
 import { idsOf, statedBridges } from "../resources/stated-bridges.ts";
 import { type FleetBridges, proposedBridges } from "./bridge-ids.ts";
 import { definitionCandidates } from "./definition/definition-candidates.ts";
@@ -40,7 +41,7 @@ export function knownKinds(list: string | undefined, refusal: (message: string) 
 }
 
 export async function discoverDevice(device: DiscoveryTarget, given: DiscoveryOptions): Promise<Findings> {
-  const target = unpacked(device);
+  const target = { ...unpacked(device), readings: new KnownReadings() };
   const options: DiscoveryOptions = { ...given, prepared: new Map() };
   const { schema, desired, isSecret } = target;
   const { definition, kinds } = options;

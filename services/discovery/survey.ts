@@ -2,6 +2,7 @@
 import type { Item } from "../../model/item.ts";
 import type { ServiceLink } from "../desired-state.ts";
 import { configValues } from "./config-values.ts";
+import { ListEntries } from "./native-settings/list-entries.ts";
 import type { ResourceSource } from "./resource-candidates.ts";
 import { type SchemaFinder, schemaFinder } from "./schema-finder.ts";
 import type { DiscoveryTarget } from "./trials.ts";
@@ -9,6 +10,8 @@ import { type WithheldFinder, withheldFinder } from "./withheld-nodes.ts";
 
 export interface Survey extends ValueSurvey {
   readonly source: ResourceSource;
+  /** Of `source.config`. */
+  readonly entries: ListEntries;
 }
 
 export interface ValueSurvey {
@@ -26,7 +29,7 @@ export interface ValueSurvey {
 type Link = Pick<ServiceLink, "path" | "relation" | "absent">;
 
 export function surveyDevice(target: DiscoveryTarget, source: ResourceSource): Survey {
-  return { ...surveyValues(target), source };
+  return { ...surveyValues(target), source, entries: new ListEntries() };
 }
 
 export function surveyValues(target: DiscoveryTarget): ValueSurvey {

@@ -119,7 +119,7 @@ async function compileDevice(
   const bridges = target.bridges ?? (services === undefined ? [] : storedBridges(services, device));
   const mapped = mapDevice(
     { resources, replaced, previous, isRepaired, desired, bridges },
-    { target, family, providerConfigs, keptConfigs },
+    { target, family, providerConfigs, keptConfigs, readings: target.readings },
   );
   if (mapped.kind === "error") return mapped;
   const byService = grouped(mapped.value, ({ service }) => service);

@@ -89,7 +89,7 @@ function mapEdits(
     for (const each of inOrder(resources, map)) {
       // An error may be gone in the next pass, once the nodes that these yields replace are hidden.
       view.add(each.yields);
-      const whole = withNativeSettings(each, { view, stored }, target);
+      const whole = withNativeSettings(each, { view, stored }, context);
       view.add(whole.native?.yields ?? []);
       yield whole;
     }

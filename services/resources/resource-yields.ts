@@ -26,6 +26,7 @@ import type { ExpandedResource, ResourceEdit } from "./resource-edit.ts";
 import { chainText } from "../nested/chain-text.ts";
 import { NATIVE } from "../../resources/kinds/native.ts";
 import { type ForeignEntryTest, inListedOrder } from "./listed-order.ts";
+import type { KnownReadings } from "./native/known-readings.ts";
 import type { PlacedSetting } from "./native/native-template.ts";
 
 export interface MappedResource {
@@ -68,6 +69,7 @@ export interface MappingContext {
   readonly providerConfigs: ReadonlyMap<string, ProviderConfig>;
   /** By service, for those that keep the earlier text of a vendor document. */
   readonly keptConfigs?: ReadonlyMap<string, ReadonlyMap<string, ProviderConfig>> | undefined;
+  readonly readings?: KnownReadings | undefined;
 }
 
 export function resourceYields(
@@ -88,24 +90,26 @@ export function resourceYields(
   const layout = resource.layouts?.get(family.name);
   const request = { kind, spec, providerConfig, layout, exclusive, replaced: resource.replaced };
   const start = starts.of(resource, request);
-  const { origin, present, ...edit } = start;
+  const { origin, present, previous, dropped, isRepair } = start;
   const { isFilter, isOrdered } = KINDS.get(kind) ?? {};
   // A filter is replaced whole, and may not be readable without some of its nodes.
   const remaining = origin === "adopted" && !isFilter ? objectIn(read(kind, providerConfig), kind, spec) : undefined;
   const existing = origin === "adopted" && remaining?.spec === undefined ? present : remaining;
+  const device = { schema: target.schema, desired: view, bridgeIds };
   const { items, errors, staysDisabled, warnings, deviations, meanings, drops, listItems, successors, unordered } =
-    mapResource(request, family, { schema: target.schema, desired: view, bridgeIds }, { ...start, existing });
+    mapResource(request, family, device, { previous, present, existing, dropped, isRepair });
   const within = resource.chain === undefined ? "" : `in ${chainText(resource.chain.definitions)}: `;
   const results = items.map((item) => yieldOf(listItems.has(item.text) ? wholeItem(item) : item, resource, target));
-  const yields = results.flatMap((each) => (each.kind === "ok" ? each.value : []));
+  const yields = results.filter((each) => each.kind === "ok").map(({ value }) => value);
   const isListed = ({ relation }: Yield): boolean => kind === NATIVE || relation === "owns";
   const fixed = new Set([...unordered].filter((entry) => isForeign(entry, resource)));
   const terminal = errors.flatMap((each) =>
     each.reason === "FailedPrecondition" ? [] : resourceError(resource, each),
   );
   return {
-    ...{ service, resource },
-    summary: { ...summary, ...(staysDisabled === true && { disabled: true }), origin },
+    service,
+    resource,
+    summary: Object.assign({}, summary, staysDisabled === true && { disabled: true }, { origin }),
     yields: isOrdered ? inListedOrder(yields, isListed, fixed, kind === NATIVE ? items : []) : yields,
     errors: terminal.length > 0 ? terminal : results.flatMap((each) => (each.kind === "error" ? each.diagnostics : [])),
     preconditions: errors.map(({ field, message }) => ({
@@ -115,7 +119,14 @@ export function resourceYields(
     })),
     presentNodes: present?.nodes,
     edit: {
-      ...edit,
+      previous,
+      dropped,
+      isRepair,
+      before: start.before,
+      unlisted: start.unlisted,
+      earlierItems: start.earlierItems,
+      predecessors: start.predecessors,
+      succeeds: start.succeeds,
       resource,
       family,
       providerConfig,
@@ -155,18 +166,19 @@ export function resourceWarning(resource: ExpandedResource, note: ResourceNote):
   return { ...resourceError(resource, { ...note, reason: "InvalidArgument" }), code: "resource", severity: "warning" };
 }
 
-export function yieldOf(
-  { field, value, scope, ...item }: ResourceItem,
-  resource: ExpandedResource,
-  target: CompileTarget,
-): Result<Yield> {
+export function yieldOf(item: ResourceItem, resource: ExpandedResource, target: CompileTarget): Result<Yield> {
+  const { path, text, schema, relation, field, value, scope, ...options } = item;
   const made: Yield = {
-    ...item,
+    path,
+    text,
+    schema,
+    relation,
     value,
     scope,
     service: resource.service,
     onRemove: "delete",
     writer: positionOf(resource, field),
+    ...options,
     ...(resource.chain && { chain: resource.chain }),
   };
   // Plans print the spec.

@@ -1,5 +1,6 @@
 /** Groups the values of one object that no field gives into native settings. */
 import { compareText } from "../../../model/compare-text.ts";
+import { grouped } from "../../../model/grouped.ts";
 import {
   type InstancePath,
   listPath,
@@ -56,11 +57,14 @@ export function foundSettings(
     return list !== undefined && !isUserOrdered(list);
   };
   const isOutside = (path: string): boolean => isOmitted(path) || isRepeated(path);
+  const includedIn = grouped(included, listPathText);
+  const entriesOf = (list: ConfigNode): readonly ConfigNode[] =>
+    isKeyCopy(list.schema) ? list.entries("") : survey.entries.among(list, includedIn.get(list.text) ?? []);
   const highest = leftover.values.map((path) => pathsDownTo(path).find((step) => !covered.has(step)) ?? path);
   const byList = new Map(highest.map((path) => [listPathText(path), path]));
   const isAbsolute = ({ path }: FoundSetting): number => Number(path.startsWith("/"));
   return [...byList.values()]
-    .flatMap((text) => settingAt(text, leftover, { schema, isSecret, isOmitted: isOutside }, survey) ?? [])
+    .flatMap((text) => settingAt(text, leftover, { schema, isSecret, isOmitted: isOutside, entriesOf }, survey) ?? [])
     .sort((a, b) => isAbsolute(a) - isAbsolute(b) || compareText(a.written[0], b.written[0]));
 }
 

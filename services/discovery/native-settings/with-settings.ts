@@ -178,8 +178,9 @@ function freeValueTest(
 /** Gives the settings that a put accepts on this device, and on an empty one if it accepts the fields there. */
 function settingCheck(
   fresh: ReadonlyMap<ReadObject, readonly Yield[]>,
-  { source }: Survey,
+  { source, target: { readings } }: Survey,
 ): (settings: readonly FoundSetting[], unstated: Unstated) => readonly FoundSetting[] {
+  const { family, providerConfig } = source;
   const { schema } = source.config;
   const rebuilt = new SubmissionView(schema, { items: new Map(), links: [] });
   rebuilt.add([...fresh.values()].flat());
@@ -188,21 +189,15 @@ function settingCheck(
     const { kind } = object;
     const spec = withoutFields(object.spec, object.redundant ?? []);
     const stored = withStatedBridge(source.config, kind, spec);
-    const here = mapSettings(settings, {
-      ...source,
-      config: stored,
-      kind,
-      spec,
-      yields: document.stated,
-      present: nodes,
-    })
+    const subject = { family, providerConfig, readings, kind, spec };
+    const here = mapSettings(settings, { config: stored, yields: document.stated, present: nodes, ...subject })
       .filter(({ errors, objection }) => errors.length === 0 && objection === undefined)
       .map(({ setting }) => setting);
     const yields = fresh.get(object) ?? [];
     if (yields.length === 0) return here;
     const config = { ...stored, desired: rebuilt };
     // Its errors would only be about secrets, which an empty device lacks.
-    return mapSettings(here, { ...source, kind, spec, config, yields, present: undefined })
+    return mapSettings(here, { config, yields, present: undefined, ...subject })
       .filter(({ objection, holder }) => objection === undefined && (holder === undefined || rebuilt.has(holder)))
       .map(({ setting }) => setting);
   };
@@ -211,7 +206,7 @@ function settingCheck(
 /** An object is read without the ports whose tags identify its bridge. In a put, the document does that. */
 function withStatedBridge(config: DeviceConfig, kind: string, spec: unknown): DeviceConfig {
   const bridge = KINDS.get(kind)?.statedBridge?.(spec);
-  return bridge === undefined
+  return bridge === undefined || config.bridgeIds?.get(bridge.name) === bridge.vlan
     ? config
     : { ...config, bridgeIds: new Map(config.bridgeIds).set(bridge.name, bridge.vlan) };
 }

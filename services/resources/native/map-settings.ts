@@ -15,9 +15,10 @@ import { isSameSpec } from "../../../resources/mapping/whole-objects.ts";
 import { isPartList } from "../../../resources/objects/object-subtrees.ts";
 import type { Yield } from "../../compile/yield.ts";
 import type { KeptSettings } from "./kept-settings.ts";
+import type { KnownReading, KnownReadings } from "./known-readings.ts";
 import type { NativeSetting } from "./native-template.ts";
 import { PART_MARK, entryAtOrAbove, objectEntry, partEntry } from "./object-entry.ts";
-import { type ObjectOnDevice, type ObjectReading, readAlone, readWhole } from "./read-alone.ts";
+import { type ObjectOnDevice, type StatedNode, readAlone, readWhole } from "./read-alone.ts";
 
 export interface MappedObject extends ObjectOnDevice {
   /** Of its fields. */
@@ -28,6 +29,7 @@ export interface MappedObject extends ObjectOnDevice {
   readonly entry?: Location | undefined;
   /** Undefined without a previous put. */
   readonly kept?: KeptSettings;
+  readonly readings?: KnownReadings | undefined;
 }
 
 export interface MappedSetting<Setting = NativeSetting> extends Pick<Mapping, "items" | "errors" | "listItems"> {
@@ -48,14 +50,18 @@ export function mapSettings<Setting extends NativeSetting>(
   settings: readonly Setting[],
   object: MappedObject,
 ): readonly MappedSetting<Setting>[] {
-  const alone = readAlone(object, object.yields);
-  const nodes = alone?.nodes ?? object.present ?? readWhole(object)?.nodes ?? [];
+  const alone = readingOf(object, object.yields);
+  const nodes = alone.nodes ?? object.present ?? readWhole(object)?.nodes ?? [];
   const entry = nodes.length === 0 ? object.entry : objectEntry(object.kind, nodes);
   const mapped = settings.map((setting) =>
     setting.path.startsWith(PART_MARK) ? mapPartSetting(setting, nodes, object) : mapSetting(setting, entry, object),
   );
   if (collision(mapped, object, alone) === undefined) return mapped;
   return mapped.map((each) => ({ ...each, objection: each.objection ?? collision([each], object, alone) }));
+}
+
+function readingOf(object: MappedObject, nodes: readonly StatedNode[]): KnownReading {
+  return object.readings?.of(object, nodes) ?? readAlone(object, nodes) ?? {};
 }
 
 function mapPartSetting<Setting extends NativeSetting>(
@@ -113,7 +119,7 @@ function writesInto(entry: Location, yields: readonly Yield[]): boolean {
 }
 
 /** `alone` is the object as its fields give it. */
-function collision(settings: readonly MappedSetting[], object: MappedObject, alone: ObjectReading): string | undefined {
+function collision(settings: readonly MappedSetting[], object: MappedObject, alone: KnownReading): string | undefined {
   const items = settings.flatMap((each) => each.items);
   const replaced = new Set(settings.flatMap((each) => each.replaced));
   const stated = pathsAndAncestors(items.map(({ text }) => text));
@@ -122,15 +128,15 @@ function collision(settings: readonly MappedSetting[], object: MappedObject, alo
     absent === true && exclusive === undefined && (stated.has(text) || lists.has(text));
   const remaining = object.yields.filter((each) => !replaced.has(each));
   if (remaining.some(isRuledOut)) return "the fields require it to be absent; change the spec, or delete this setting";
-  if (alone?.spec === undefined)
+  if (alone.spec === undefined)
     return [...replaced].some(({ once, chosen }) => !once && !chosen) ? "a field writes it" : undefined;
 
-  const together = readAlone(object, [...remaining, ...items]);
-  if (together?.spec === undefined)
-    return `${object.kind} cannot read an object that has it (${together?.reason ?? "not found"}); use a Native resource`;
+  const together = readingOf(object, [...remaining, ...items]);
+  if (together.spec === undefined)
+    return `${object.kind} cannot read an object that has it (${together.reason ?? "not found"}); use a Native resource`;
   const chosen = [...replaced].filter((each) => each.chosen);
-  const without = replaced.size === chosen.length ? alone : readAlone(object, [...remaining, ...chosen]);
-  const field = [alone.spec, without?.spec]
+  const without = replaced.size === chosen.length ? alone : readingOf(object, [...remaining, ...chosen]);
+  const field = [alone.spec, without.spec]
     .flatMap((before) => changedFields(object.spec, before, together))
     .find((name) => !settings.every((each) => object.kept?.mayGive(each, name) === true));
   return field && `it belongs to the field ${field}; state it in spec, and delete this setting`;
@@ -140,7 +146,7 @@ function collision(settings: readonly MappedSetting[], object: MappedObject, alo
 function changedFields(
   spec: unknown,
   before: unknown,
-  { spec: after, unreadFields = {} }: NonNullable<ObjectReading>,
+  { spec: after, unreadFields = {} }: KnownReading,
 ): readonly string[] {
   return Object.keys(Object.assign({}, before, after)).filter((field) => {
     const isOmitted =

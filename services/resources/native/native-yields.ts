@@ -7,7 +7,7 @@ import type { CompileTarget, Yield } from "../../compile/yield.ts";
 import type { DesiredDevice } from "../../desired-state.ts";
 import { inListedOrder } from "../listed-order.ts";
 import type { ExpandedResource, Predecessor } from "../resource-edit.ts";
-import { type MappedResource, resourceError, wholeItem, yieldOf } from "../resource-yields.ts";
+import { type MappedResource, type MappingContext, resourceError, wholeItem, yieldOf } from "../resource-yields.ts";
 import { clearSecrets } from "./clear-secrets.ts";
 import { commitFailures } from "./commit-failures.ts";
 import { KeptSettings } from "./kept-settings.ts";
@@ -20,7 +20,7 @@ import { changedParts } from "./shared-parts.ts";
 export function withNativeSettings(
   given: MappedResource,
   { view, stored }: Readonly<Record<"view" | "stored", ConfigView>>,
-  target: CompileTarget,
+  { target, readings }: Pick<MappingContext, "target" | "readings">,
 ): MappedResource {
   const { resource, edit, presentNodes: present, entry } = given;
   if (edit === undefined) return given;
@@ -29,7 +29,7 @@ export function withNativeSettings(
   const config = { schema: target.schema, desired: view, bridgeIds };
   const object = { kind: rule.kind, spec, family, providerConfig, config, present, entry, yields: given.yields };
   const yields = withoutEarlierSettings(object, edit.predecessors);
-  const mapped = { ...given, yields };
+  const mapped = yields === given.yields ? given : { ...given, yields };
   if (native === undefined) return mapped;
   const secrets = clearSecrets(native.settings, family.name);
   if (secrets.length > 0) return { ...mapped, errors: secrets };
@@ -38,7 +38,7 @@ export function withNativeSettings(
     return { ...mapped, edit: { ...edit, warnings: [...edit.warnings, ...leftOut(native, family.name)] } };
 
   const kept = new KeptSettings(spec, edit, stored);
-  const settings = mapSettings(own, { ...object, yields, kept });
+  const settings = mapSettings(own, { kept, readings, ...object, yields });
   const results = settings.map((each) => settingYields(each, resource, target));
   const added = results.flatMap((each) => each.yields);
   const replaced = new Set(settings.flatMap((each) => each.replaced));
