@@ -86,12 +86,12 @@ function routeFrom(schema: Schema, start: DataSchemaNode | undefined, steps: str
 }
 
 function joinedRoute(schema: Schema, start: DataSchemaNode | undefined, steps: string): Route | string {
-  const slash = steps.lastIndexOf("/");
-  const above = routeFrom(schema, start, steps.slice(0, slash));
-  if (typeof above === "string") return above;
-  const last = routeFrom(schema, above.schema, steps.slice(slash + 1));
-  if (typeof last === "string") return above.text + last;
-  return { path: [...above.path, ...last.path], text: above.text + last.text, schema: last.schema };
+  const slash = steps.indexOf("/");
+  const first = routeFrom(schema, start, steps.slice(0, slash));
+  if (typeof first === "string") return first;
+  const rest = routeFrom(schema, first.schema, steps.slice(slash + 1));
+  if (typeof rest === "string") return first.text + rest;
+  return { path: [...first.path, ...rest.path], text: first.text + rest.text, schema: rest.schema };
 }
 
 function firstStep(schema: Schema, parent: DataSchemaNode | undefined, step: string): Route | string {
