@@ -61,28 +61,45 @@ jobs:
           # With 3, some differences are left for a person. The others still get their pull request.
           if [ "$status" != 0 ] && [ "$status" != 3 ]; then exit "$status"; fi
           git add --all network
-          if git diff --cached --quiet; then exit "$status"; fi
-          title="Pull changes that were made outside Git"
-          git -c user.name=Tenure -c user.email=tenure@example.invalid commit --quiet -m "$title" -m "$report"
           earlier=$(git rev-parse --quiet --verify origin/tenure/pull || true)
           if [ -n "$earlier" ] && git log --format=%ce "HEAD..$earlier" | grep -qvx tenure@example.invalid; then
             echo "Somebody has added commits to the branch tenure/pull. Merge or delete it first." >&2
             exit 1
           fi
-          # A push would dismiss the reviews of an equal pull request.
-          if [ -z "$earlier" ] || ! git diff --quiet "$earlier" HEAD -- network; then
+          push() {
             git -c credential.helper= -c credential.helper='!f() { echo username=tenure; echo "password=$GIT_TOKEN"; }; f' \
-              push --quiet --force-with-lease="tenure/pull:$earlier" origin HEAD:refs/heads/tenure/pull
+              push --quiet --force-with-lease="tenure/pull:$earlier" "$@"
+          }
+          if git diff --cached --quiet; then
+            # The change of an open request was undone. Deleting its branch closes it.
+            if [ -n "$earlier" ]; then push origin :refs/heads/tenure/pull; fi
+            exit "$status"
           fi
+          title="Pull changes that were made outside Git"
+          git -c user.name=Tenure -c user.email=tenure@example.invalid commit --quiet -m "$title" -m "$report"
+          # A push would dismiss the reviews of an equal pull request.
+          if [ -z "$earlier" ] || ! git diff --quiet "$earlier" HEAD -- network; then push origin HEAD:refs/heads/tenure/pull; fi
           node --input-type=module - "$title" "$report" <<'END'
           const { GITHUB_API_URL, GITHUB_REPOSITORY, GIT_TOKEN } = process.env;
           const [title, report] = process.argv.slice(2);
-          const reply = await fetch(`${GITHUB_API_URL}/repos/${GITHUB_REPOSITORY}/pulls`, {
-            method: "POST",
-            headers: { authorization: `token ${GIT_TOKEN}`, "content-type": "application/json" },
-            body: JSON.stringify({ title, head: "tenure/pull", base: "main", body: report.replace(/^/gm, "    ") }),
-          });
-          const text = await reply.text();
-          if (!reply.ok && !text.includes("already exists")) throw new Error(`HTTP ${reply.status}: ${text}`);
+          async function call(method, path, fields) {
+            const reply = await fetch(`${GITHUB_API_URL}/repos/${GITHUB_REPOSITORY}/pulls${path}`, {
+              method,
+              headers: { authorization: `token ${GIT_TOKEN}`, "content-type": "application/json" },
+              body: JSON.stringify(fields),
+            });
+            if (!reply.ok) throw new Error(`HTTP ${reply.status}: ${await reply.text()}`);
+            return reply.json();
+          }
+          const isOwn = ({ head, base }) => head.ref === "tenure/pull" && head.repo_id === base.repo_id;
+          let open;
+          for (let page = 1; open === undefined; page += 1) {
+            const pulls = await call("GET", `?state=open&page=${page}`);
+            if (pulls.length === 0) break;
+            open = pulls.find(isOwn);
+          }
+          const body = report.replace(/^/gm, "    ");
+          if (open === undefined) await call("POST", "", { title, head: "tenure/pull", base: "main", body });
+          else if (open.body !== body) await call("PATCH", `/${open.number}`, { body });
           END
           exit "$status"

@@ -82,19 +82,27 @@ tenure-pull:
       # With 3, some differences are left for a person. The others still get their pull request.
       if [ "$status" != 0 ] && [ "$status" != 3 ]; then exit "$status"; fi
       git add --all network
-      if git diff --cached --quiet; then exit "$status"; fi
-      title="Pull changes that were made outside Git"
-      git -c user.name=Tenure -c user.email=tenure@example.invalid commit --quiet -m "$title" -m "$report"
       earlier=$(git rev-parse --quiet --verify origin/tenure/pull || true)
       if [ -n "$earlier" ] && git log --format=%ce "HEAD..$earlier" | grep -qvx tenure@example.invalid; then
         echo "Somebody has added commits to the branch tenure/pull. Merge or delete it first." >&2
         exit 1
       fi
+      push() {
+        git -c credential.helper= -c credential.helper='!f() { echo username=tenure; echo "password=$TENURE_GIT_TOKEN"; }; f' \
+          push --quiet --force-with-lease="tenure/pull:$earlier" "$@"
+      }
+      if git diff --cached --quiet; then
+        # The change of an open request was undone. Deleting its branch closes it.
+        if [ -n "$earlier" ]; then push "$CI_PROJECT_URL.git" :refs/heads/tenure/pull; fi
+        exit "$status"
+      fi
+      title="Pull changes that were made outside Git"
+      git -c user.name=Tenure -c user.email=tenure@example.invalid commit --quiet -m "$title" -m "$report"
       # A push would dismiss the reviews of an equal pull request.
       if [ -z "$earlier" ] || ! git diff --quiet "$earlier" HEAD -- network; then
-        git -c credential.helper= -c credential.helper='!f() { echo username=tenure; echo "password=$TENURE_GIT_TOKEN"; }; f' \
-          push --quiet --force-with-lease="tenure/pull:$earlier" \
-          -o merge_request.create -o merge_request.target=main -o merge_request.remove_source_branch \
-          "$CI_PROJECT_URL.git" HEAD:refs/heads/tenure/pull
+        # A push option is one line, in which GitLab reads \n as a line break.
+        description=$(printf '%s\n' "$report" | awk '{ gsub(/\\n/, "&    "); printf "\\n    %s", $0 }')
+        push -o merge_request.create -o merge_request.target=main -o merge_request.remove_source_branch \
+          -o merge_request.description="$title.\n$description" "$CI_PROJECT_URL.git" HEAD:refs/heads/tenure/pull
       fi
       exit "$status"
