@@ -37,7 +37,6 @@ import { type PlannedCommands, gapEffects, plannedCommands } from "../../plan/cl
 import { readOnlyAlternatives } from "../../plan/cli/read-only.ts";
 import { changedLines } from "../../plan/cli/changed-lines.ts";
 import { lostSecretWarnings, ownUndoWarnings, unaskedDeleteProblem } from "../../plan/cli/extra-lines.ts";
-import { uncomputedModelEffects } from "../../services/resources/uncomputed-effects.ts";
 import { uncomputedEffects } from "../../plan/cli/roles/uncomputed-effects.ts";
 import { withDriftLines } from "../../plan/cli/drift-lines.ts";
 import {
@@ -173,14 +172,12 @@ async function withSessionRisk(request: SectionRequest, plan: DevicePlan): Promi
   const sequence = request.write?.sequence === undefined ? undefined : commands?.planned;
   const risk = withCutNamed(await plannedRisk(request, plan.expected, sequence?.gaps), sequence?.cuts ?? []);
   const effects = risk.message === undefined ? [] : [{ kind: "session", message: risk.message, operations: [] }];
-  const sent = plan.accepted === undefined ? plan.operations : [];
-  const uncomputed = uncomputedModelEffects(request.observed.tree.schema, request.knowledge.profile, sent);
   return {
     ...plan,
     risk,
     commands,
     operations: withSessionImpact(plan.operations, risk),
-    effects: [...plan.effects, ...effects, ...uncomputed],
+    effects: [...plan.effects, ...effects],
   };
 }
 

@@ -10,6 +10,8 @@ import { PathIndex } from "../../model/paths/path-index.ts";
 /** A change as the device's model family and references explain it. */
 export interface ChangeMeaning {
   readonly effects: readonly (Omit<SectionEffect, "operations"> & { readonly paths: readonly InstancePath[] })[];
+  /** The note on the operations whose effects are not computed. None for a CLI device, whose plan names the lines. */
+  readonly uncomputed: (operations: readonly Operation[]) => readonly SectionEffect[];
   readonly dependencies: () => readonly Dependency[];
   /** Management access beside the `known` paths. */
   readonly managementPaths: (

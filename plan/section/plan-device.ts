@@ -81,6 +81,7 @@ export function* planDevice(input: PlanningInput): Steps<DevicePlan> {
   yield;
   const validation = validate(planning, expected, accepted);
   yield;
+  const uncomputed = accepted === undefined ? (meaning?.uncomputed(operations) ?? []) : [];
   return {
     operations: classifyOperations(operations, {
       managementPaths: [
@@ -98,7 +99,11 @@ export function* planDevice(input: PlanningInput): Steps<DevicePlan> {
       ...readFindings(input),
     ],
     expected,
-    effects: [...(meaning === undefined ? [] : sectionEffects(meaning, operations)), ...(wanted.skipped ?? [])],
+    effects: [
+      ...(meaning === undefined ? [] : sectionEffects(meaning, operations)),
+      ...(wanted.skipped ?? []),
+      ...uncomputed,
+    ],
     accepted,
     violations: validation.violations,
     scopeErrors: [

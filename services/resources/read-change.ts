@@ -13,6 +13,7 @@ import { besideLineEffects, lineEffects } from "../references/line-effects.ts";
 import { type ReferenceContext, objectDependencies, withReferenceEffects } from "../references/reference-effects.ts";
 import { familyFor } from "./device-family.ts";
 import { leftoverUserEffects } from "./running-parts.ts";
+import { uncomputedModelEffects } from "./uncomputed-effects.ts";
 
 type ReadEffects = (
   before: DataTree,
@@ -30,10 +31,12 @@ export function changeReader(profile: DeviceProfile | undefined, ownersIn?: Refe
     const ofKinds = change ? [...findEffects(change), ...leftoverUserEffects(change)] : [];
     // The lines of a CLI device have their own order and their own management guard.
     const guarded = dialectOf(before.schema) ? undefined : change;
+    const effects = distinctEffects(
+      withReferenceEffects(roles ? besideLineEffects(ofKinds, ofLines) : ofKinds, ofLines, context),
+    );
     return {
-      effects: distinctEffects(
-        withReferenceEffects(roles ? besideLineEffects(ofKinds, ofLines) : ofKinds, ofLines, context),
-      ),
+      effects,
+      uncomputed: (operations) => (dialectOf(before.schema) ? [] : uncomputedModelEffects(change, effects, operations)),
       dependencies: () => (guarded ? objectDependencies(guarded) : []),
       managementPaths: (access, paths, isTouched) =>
         guarded ? managementObjects(guarded, { ...access, paths, isTouched }) : [],

@@ -1,12 +1,12 @@
-/** No effect is computed on a YANG device without a model family. A plan says so, or it would look harmless. */
-import { dialectOf } from "../../codec/cli/dialect.ts";
+/** Names the changes of a YANG device whose effects are not computed. A plan would otherwise look harmless. */
 import type { InstancePath } from "../../model/path.ts";
-import type { Schema } from "../../model/schema.ts";
 import { type DataNode, childrenIn, segmentOf } from "../../model/tree.ts";
-import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import type { SectionEffect } from "../../plan/documents/plan-document.ts";
 import { type Operation, impliedDeletes } from "../../plan/operation.ts";
-import { familyFor } from "./device-family.ts";
+import { namesText } from "../../plan/text/value-text.ts";
+import type { ConfigChange } from "../../resources/effects/config-change.ts";
+import type { Effect } from "../../resources/effects/find-effects.ts";
+import { type Covers, coveredChanges } from "./covered-changes.ts";
 
 /** Leafs that only describe. */
 const REMARK = /^(?:descr|description|contact|location)$/u;
@@ -15,38 +15,40 @@ const HOUSEKEEPING = /^(?:banners?|log|logging|s?ntp|snmp|syslog)(?:-items|-serv
 /** A port often has an entry only while it has a setting. */
 const PORT = /^(?:interface|interface-configuration|port)$/u;
 
-const NOT_COMPUTED: SectionEffect = {
-  kind: "unknown",
-  message: "Effects on traffic are not computed for this platform",
-  operations: [],
-};
-
-/** None for a CLI device, whose plan names the lines instead. */
+/** `change` is undefined for a device without a model family. `effects` are those that were computed. */
 export function uncomputedModelEffects(
-  schema: Schema,
-  profile: DeviceProfile | undefined,
+  change: ConfigChange | undefined,
+  effects: readonly Effect[],
   operations: readonly Operation[],
 ): readonly SectionEffect[] {
-  if (dialectOf(schema) !== undefined || familyFor(schema, profile) !== undefined) return [];
-  return operations.every(isHarmlessOperation) ? [] : [NOT_COMPUTED];
+  const covers: Covers = change === undefined ? () => false : coveredChanges(change, effects);
+  const paths = operations.flatMap((each) => unexplainedPaths(each, covers));
+  if (paths.length === 0) return [];
+  const subject = change === undefined ? "this platform" : namesText([...new Set(paths.map(nodeName))]);
+  return [{ kind: "unknown", message: `Effects on traffic are not computed for ${subject}`, operations: [] }];
 }
 
-function isHarmlessOperation(operation: Operation): boolean {
-  if (operation.op === "move") return isHousekeeping(operation.path);
+/** Such as `forwarding-options dhcp-relay`. Keys are left out, because one may be a secret. */
+function nodeName(path: InstancePath): string {
+  const names = path.map(({ name }) => name).filter((name) => name !== "config" && name !== "configuration");
+  return names.slice(-2).join(" ") || "configuration";
+}
+
+function unexplainedPaths(operation: Operation, covers: Covers): readonly InstancePath[] {
+  const { path } = operation;
+  if (operation.op === "move") return isHousekeeping(path) || covers(path) ? [] : [path];
   const node = operation.op === "delete" ? operation.before : operation.after;
-  return (
-    isHarmless(operation.path, node) && impliedDeletes(operation).every(({ path, before }) => isHarmless(path, before))
-  );
+  const implied = impliedDeletes(operation).flatMap((each) => unexplainedIn(each.path, each.before, covers));
+  return [...unexplainedIn(path, node, covers), ...implied];
 }
 
-function isHarmless(path: InstancePath, node: DataNode): boolean {
-  if (isHousekeeping(path)) return true;
-  if (node.kind === "leaf") return REMARK.test(node.schema.name);
+function unexplainedIn(path: InstancePath, node: DataNode, covers: Covers): readonly InstancePath[] {
+  if (isHousekeeping(path) || (node.kind === "leaf" && REMARK.test(node.schema.name))) return [];
+  if (covers(path, node)) return [];
   const isOnlyHolder = node.kind === "container" ? !node.schema.presence : PORT.test(node.schema.name);
   const children = [...childrenIn(node).values()];
-  return (
-    isOnlyHolder && children.length > 0 && children.every((child) => isHarmless([...path, segmentOf(child)], child))
-  );
+  if (!isOnlyHolder || children.length === 0) return [path];
+  return children.flatMap((child) => unexplainedIn([...path, segmentOf(child)], child, covers));
 }
 
 function isHousekeeping(path: InstancePath): boolean {

@@ -11,8 +11,7 @@ import { compareGoal } from "../../../../plan/device/compare-device.ts";
 import type { PlanDirection, PlanHeader } from "../../../../plan/documents/plan-document.ts";
 import { classifyOperations } from "../../../../plan/impact.ts";
 import { POLICY_CLASSES, type PolicyClass } from "../../../../plan/operation.ts";
-import { effectMessages } from "../../../../services/resources/read-change.ts";
-import { uncomputedModelEffects } from "../../../../services/resources/uncomputed-effects.ts";
+import { changeReader } from "../../../../services/resources/read-change.ts";
 import { sectionFacts } from "../../../base/stored/plan-document.ts";
 import { type DeviceInScope, type ScopeContext, planScope } from "../../../base/stored/plan-scope.ts";
 import { devicesLackingChange } from "../../../inventory/transactions/unfinished-plans.ts";
@@ -83,10 +82,11 @@ async function deviceImpact(
   const { sessionReset, wholeDevice } = profile?.quirks ?? {};
   const rules = { managementPaths: [], sessionReset: new Set(sessionReset), wholeDevice: new Set(wholeDevice) };
   const classes = new Set<PolicyClass>(classifyOperations(operations, rules).map(({ impact }) => impact));
-  if (effectMessages(profile, before.value, after.value).length > 0) classes.add("disruptive");
+  const meaning = changeReader(profile)(before.value, after.value);
+  if (meaning.effects.length > 0) classes.add("disruptive");
   const uncomputed =
     profile?.shell === undefined
-      ? uncomputedModelEffects(schema, profile, operations)
+      ? meaning.uncomputed(operations)
       : uncomputedEffects(profile, before.value, after.value);
   if (uncomputed.length > 0) classes.add("unknown-effects");
   // Only a session shows the address and the user of management access, so any change may touch it.
