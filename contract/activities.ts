@@ -10,6 +10,7 @@ import type { ListActivities, RolloutActivities } from "./activities/fleet.ts";
 import type { ProcedureActivities } from "./activities/procedure.ts";
 import type { CalendarActivities } from "./activities/calendar.ts";
 import type { DiscoveryActivities } from "./workflows/discovery.ts";
+import type { PullActivities } from "./workflows/pull.ts";
 
 export interface GraphActivities
   extends InventoryControl,
@@ -19,6 +20,7 @@ export interface GraphActivities
     CalendarActivities,
     ProcedureActivities,
     DiscoveryActivities,
+    PullActivities,
     ListActivities,
     RolloutActivities {}
 

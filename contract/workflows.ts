@@ -18,6 +18,7 @@ export const WorkflowName = {
   probeDevice: "probeDevice",
   importDevices: "importDevices",
   discoverDevices: "discoverDevices",
+  pullFiles: "pullFiles",
   checkDrift: "checkDrift",
   watchDrift: "watchDrift",
   readState: "readState",
@@ -41,6 +42,7 @@ export const workflowId = {
   probeDevice: (id: string) => `probe/${id}`,
   importDevices: (submission: string) => `import/${submission}`,
   discoverDevices: (submission: string) => `discovery/${submission}`,
+  pullFiles: (submission: string) => `pull/${submission}`,
   checkDrift: (submission: string) => `drift/${submission}`,
   /** Also the id of its schedule. Temporal appends the time of each round. */
   watchDrift: (name: string) => `watch/${name}`,

@@ -271,6 +271,7 @@ export const AREAS: readonly Area[] = [
       "services/**",
       "!services/{resources,discovery,procedures}/**",
       ...nouns("changes services pools pulls history"),
+      "workflows/pulls/**",
     ],
     tests: [
       ...tests("property/services", "*"),

@@ -5,6 +5,7 @@ export { changeService } from "./plan/change-service.ts";
 export { checkDrift } from "./devices/check-drift.ts";
 export { deliverChange } from "./plan/deliver-change.ts";
 export { discoverDevices } from "./devices/discover-devices.ts";
+export { pullFiles } from "./pulls/pull-files.ts";
 export { importDevices } from "./devices/import-devices.ts";
 export { planAndApply } from "./plan/plan-and-apply.ts";
 export { readState } from "./devices/read-state.ts";

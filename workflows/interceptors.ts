@@ -21,6 +21,7 @@ const ONLY_COMPUTING: ReadonlySet<string> = new Set([
   "importDevices",
   "previewProcedure",
   "probeDevice",
+  "pullFiles",
   "readDevices",
   "readState",
 ]);

@@ -22,6 +22,7 @@ import { beating } from "../heartbeat.ts";
 import { translated } from "../to-application-failure.ts";
 import { decommissionSteps } from "../../server/operations/devices/decommission.ts";
 import { discoverySteps } from "../../server/operations/services/discovery-runs.ts";
+import { pullSteps } from "../../server/operations/pulls/pull-runs.ts";
 import { limitingLostWorkers } from "../lost-workers.ts";
 import { withReadsEndingOnFullDisk } from "../../server/inventory/disk/new-work.ts";
 import { openingSteps } from "../../server/delivery/calendars/opening-steps.ts";
@@ -63,6 +64,7 @@ export function createGraphActivities(context: ServerContext): GraphActivities {
     ...openingSteps(context),
     ...procedureSteps(context),
     ...discoverySteps(context),
+    ...pullSteps(context),
 
     /** The workflow polls through Temporal's retries. */
     async requireUnpaused(planned) {
@@ -93,6 +95,7 @@ export function createGraphActivities(context: ServerContext): GraphActivities {
     compileAccept: computation("compiling this change", (input) => steps.compileAccept(input)),
     importObservation: computation("importing this device", (input) => steps.importObservation(input)),
     discoverNext: computation("discovering resources", (input) => steps.discoverNext(input)),
+    computePull: computation("pulling these files", (input) => steps.computePull(input)),
     planTarget: computation("preparing a device's plan", (input) => steps.planTarget(input)),
     groupPlanned: computation("making this plan", (input) => steps.groupPlanned(input)),
     storePlan: computation("making this plan", (input) => steps.storePlan(input)),

@@ -1,8 +1,9 @@
 import type { FastifyInstance } from "fastify";
 import type { RequestContext } from "../../server/inventory/request-context.ts";
-import { pullFiles } from "../../server/operations/pulls/pull-files.ts";
+import { startPull, storedPull } from "../../server/operations/pulls/pull-runs.ts";
 import { route } from "../http/route.ts";
 
 export function addPullRoutes(app: FastifyInstance, context: RequestContext): void {
-  route(app, "POST /v1/pulls", ({ body, actor }) => pullFiles(context, body, actor));
+  route(app, "POST /v1/pulls", ({ body, actor }) => startPull(context, body, actor));
+  route(app, "GET /v1/pulls/:files", ({ params }) => storedPull(context.store, params.files));
 }

@@ -4,6 +4,6 @@ export const DEVICES_READ_QUERY = "devicesRead";
 export interface DevicesRead {
   readonly done: number;
   readonly total: number;
-  /** Only in a discovery: the present device and step. */
+  /** Only in a discovery or a pull: the present device and step. */
   readonly step?: string | undefined;
 }

@@ -5,6 +5,7 @@ import type { MessageAnswer } from "../../contract/messages.ts";
 import type { ChangeServiceInput, PlanAndApplyInput } from "../../contract/workflows.ts";
 import type { CheckDriftInput, ImportDevicesInput } from "../../contract/workflows/observation.ts";
 import type { DiscoverDevicesInput } from "../../contract/workflows/discovery.ts";
+import type { PullFilesInput } from "../../contract/workflows/pull.ts";
 import type { ReadStateInput } from "../../contract/workflows/state.ts";
 import type { AddDeviceInput, AddDevicesInput } from "../../contract/workflows/inventory.ts";
 import type { RecoverTransactionInput, SaveDeviceInput } from "../../contract/workflows/transaction.ts";
@@ -20,6 +21,7 @@ interface WorkflowInputs {
   readonly probeDevice: AddDeviceInput;
   readonly importDevices: ImportDevicesInput;
   readonly discoverDevices: DiscoverDevicesInput;
+  readonly pullFiles: PullFilesInput;
   readonly readState: ReadStateInput;
   readonly checkDrift: CheckDriftInput;
   readonly watchDrift: WatchDriftInput;

@@ -16,6 +16,7 @@ const RUN_LETTERS = {
   contact: "a",
   import: "i",
   discovery: "f",
+  pull: "g",
   drift: "c",
   state: "o",
   upkeep: "u",

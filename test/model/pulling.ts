@@ -28,7 +28,8 @@ export async function pull(trial: Trial): Promise<void> {
 
 async function pulled({ product }: Trial, before: Table<string>): Promise<PulledFiles & { texts: Table<string> }> {
   const files = Object.entries(before).map(([name, text]) => ({ name, text }));
-  const reply = await product.api.post<PulledFiles>("/pulls", { files, origin: ORIGIN });
+  const run = await product.run<{ files: string }>("/pulls", { files, origin: ORIGIN });
+  const reply = await product.api.get<PulledFiles>(`/pulls/${run.files}`);
   const texts = Object.entries({ ...before, ...Object.fromEntries(reply.files.map(({ path, text }) => [path, text])) });
   return { ...reply, texts: Object.fromEntries(texts.filter(([, text]) => text !== undefined)) };
 }

@@ -420,6 +420,7 @@ const others: Case = async (environment) => {
     devices: ["edge-r1", "edge-r2"],
     outcomes: [],
   });
+  await run(WorkflowName.pullFiles, "pull/s9", { submission: "s9", request: "files", actor: "ada" });
   await run(WorkflowName.checkDrift, "drift/s3", { submission: "s3", devices: ["edge-r1", "edge-r2"], actor: "ada" });
   await run(WorkflowName.watchDrift, "watch/default", { watch: "edge-r1" });
   await run(WorkflowName.runUpkeep, "schedule/prune", { task: "prune" });
@@ -444,6 +445,7 @@ const others: Case = async (environment) => {
     "add-device": "device/edge-r1",
     "import-devices-one-silent": "import/s2",
     "discover-devices": "discovery/s8",
+    "pull-files": "pull/s9",
     "probe-device": "probe/edge-r1",
     "save-device": "save/edge-r1/s1",
     "add-devices": "inventory/s7",

@@ -113,6 +113,7 @@ export class World {
         Promise.resolve(
           devices.slice(0, outcomes.length + 1).map((device) => ({ device, findings: `found-${device}` })),
         ),
+      computePull: ({ request }) => Promise.resolve({ files: `pulled-${request}` }),
       requireUnpaused: () => Promise.resolve(),
       recordDevice: ({ device }) => Promise.resolve(void this.log.push(`record ${device.id}`)),
       deviceReference: ({ device }) => Promise.resolve(referenceTo(device)),

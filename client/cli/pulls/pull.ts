@@ -7,6 +7,7 @@ import { type CliRun, addCommand, argument, option } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
 import { hasDrift } from "../services/discover.ts";
 import type { Session } from "../session.ts";
+import { waitForRun } from "../wait.ts";
 import { type PullReport, fileLines, nextStep, notPulledLines, pullLines } from "./pull-text.ts";
 import { readDirectory, writeFiles } from "./pulled-directory.ts";
 
@@ -29,7 +30,7 @@ export function addPull(program: Command, cli: CliRun): void {
     run: async ({ session, args, options }) => {
       const directory = argument(args, 0);
       const body = { ...(await readDirectory(session, directory)), origin: options.origin };
-      const pulled = await session.api.call("POST /v1/pulls", { body });
+      const pulled = await askServer(session, body);
       const drifted = await driftedAmong(session, pulled.devices);
       const isWritten = options.preview !== true;
       if (isWritten) await writeFiles(directory, body, pulled.files);
@@ -48,7 +49,7 @@ export async function loadInto(
   { into: directory, preview }: { readonly into: string; readonly preview?: true | undefined },
 ): Promise<ExitCode> {
   const body = { ...(await readDirectory(session, directory)), load };
-  const pulled = await session.api.call("POST /v1/pulls", { body });
+  const pulled = await askServer(session, body);
   const report = reportOf(pulled, { directory, isWritten: preview !== true, drifted: [] });
   for (const warning of pulled.warnings) session.remark(`Warning: ${warning}`);
   if (pulled.notPulled.length > 0)
@@ -67,6 +68,12 @@ export async function loadInto(
   if (report.isWritten) await writeFiles(directory, body, pulled.files);
   session.result(report, () => [...fileLines(report), loadSummary(report)]);
   return ExitCode.ok;
+}
+
+async function askServer(session: Session, body: PullRequest): Promise<PulledFiles> {
+  const { run } = await session.api.call("POST /v1/pulls", { body });
+  const { files } = await waitForRun(session, "pull", run, "pulling");
+  return session.api.call("GET /v1/pulls/:files", { params: { files } });
 }
 
 function loadSummary(report: PullReport): string {

@@ -102,6 +102,7 @@ export const runResults = {
       ),
     })
     .meta({ id: "DiscoveryResult" }),
+  pull: z.object({ files: z.string().describe("The digest for GET /v1/pulls/{files}.") }).meta({ id: "PullResult" }),
   drift: z.object({ outcomes: z.array(driftOutcome) }).meta({ id: "DriftResult" }),
   state: z.object({ devices: z.array(deviceState) }).meta({ id: "StateResult" }),
 };

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { REST_REASONS } from "../../../services/discovery/findings.ts";
-import { strings } from "../common.ts";
+import { startedRun, strings } from "../common.ts";
 import type { RouteTable } from "../route.ts";
 import type { Output } from "../schema.ts";
 
@@ -61,8 +61,15 @@ export type PulledFiles = Output<typeof pulledFiles>;
 export const pullRoutes = {
   "POST /v1/pulls": {
     role: "operator",
-    summary: "Get the edits with which the files of a directory state desired state. Changes nothing",
+    summary:
+      "Start a run that finds the edits with which the files of a directory state desired state. Changes nothing",
     body: pullRequest,
+    status: 202,
+    reply: startedRun,
+  },
+  "GET /v1/pulls/:files": {
+    role: "operator",
+    summary: "Get the edited files of such a run",
     reply: pulledFiles,
   },
 } as const satisfies RouteTable;

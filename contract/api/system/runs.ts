@@ -28,6 +28,7 @@ export const deviceRun = z
     completedRun("probe", "CompletedProbe"),
     completedRun("import", "CompletedImport"),
     completedRun("discovery", "CompletedDiscovery"),
+    completedRun("pull", "CompletedPull"),
     completedRun("drift", "CompletedDriftCheck"),
     completedRun("state", "CompletedStateRead"),
   ])

@@ -16,7 +16,7 @@ import { badRequest, failureBody, notFound } from "../../base/request-error.ts";
 import { findDevices } from "../../inventory/devices/find-device.ts";
 import { readProgress } from "../../inventory/devices/import/read-progress.ts";
 import { stateReport } from "../../inventory/devices/state-report.ts";
-import { discoveryProgress } from "../services/discovery-runs.ts";
+import { notedProgress } from "../../base/run-progress.ts";
 
 export async function startImport(
   { store, temporal }: RequestContext,
@@ -99,7 +99,8 @@ export async function getRun(
     run,
     retrying: await temporal.retrying(run),
     waitsFor: await lockWait(store, run),
-    progress: kind === "discovery" ? discoveryProgress(context, id) : await readProgress(temporal, kind, id),
+    progress:
+      kind === "discovery" || kind === "pull" ? notedProgress(context, id) : await readProgress(temporal, kind, id),
   };
 }
 

@@ -15,12 +15,11 @@ export interface Held {
 }
 
 /** As far as the directory's files or stored services target them. */
-export async function heldIn(
-  context: CacheContext,
+export function heldIn(
+  all: Held["devices"],
   { documents, services, present }: Pick<PulledDirectory, "documents" | "services" | "present">,
   loaded: readonly string[],
-): Promise<Held> {
-  const all = await heldDevices(context);
+): Held {
   const devices = new Map([...all].filter(([id]) => loaded.includes(id)));
   const names = new Set<string>();
   for (const device of present.inventory.devices) {
@@ -34,7 +33,7 @@ export async function heldIn(
   return { devices, services: names };
 }
 
-async function heldDevices(context: CacheContext): Promise<ReadonlyMap<string, string>> {
+export async function heldDevices(context: CacheContext): Promise<ReadonlyMap<string, string>> {
   const { store } = context;
   const held = new Map<string, string>();
   const ids = new Map((await store.devices()).map(({ name, id }) => [name, id]));

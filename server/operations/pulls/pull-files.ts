@@ -4,14 +4,15 @@ import { type Result, ok } from "../../../model/diagnostic.ts";
 import { sortNaturally } from "../../../model/natural-order.ts";
 import { breathe } from "../../../runtime/in-turns.ts";
 import type { ServiceState } from "../../../services/desired-state.ts";
+import type { Submission } from "../../../services/documents/documents.ts";
 import type { OutdatedReason } from "../../../services/inputs/outdated-reason.ts";
 import { type PresentInputs, outdatedReasons } from "../../../services/inputs/outdated.ts";
 import { contradictedEdits } from "../../../services/pull/contradicted-edits.ts";
 import type { NamedText, PullNote, PullSources, TrialPut } from "../../../services/pull/pull-sources.ts";
 import { pull } from "../../../services/pull/pull.ts";
 import { put } from "../../../services/put/put.ts";
-import { RefusedError } from "../../base/refused-error.ts";
-import { RequestError, conflict } from "../../base/request-error.ts";
+import type { CacheContext } from "../../base/caches.ts";
+import { RequestError } from "../../base/request-error.ts";
 import { readFiles } from "../../base/stored/read-files.ts";
 import { readDocuments } from "../../delivery/changes/put-documents.ts";
 import { presentState } from "../../delivery/changes/put-state.ts";
@@ -23,35 +24,30 @@ import type { ServerContext } from "../../inventory/server-context.ts";
 import { heldIn } from "./held-devices.ts";
 import { compareWithLastApplied, storedText } from "./last-applied.ts";
 import { compileLoad, goalAfter, presentGoal } from "./pull-goals.ts";
+import { presentMoment } from "./pull-moment.ts";
 import { originOf, servicesOf } from "./pull-origin.ts";
+import { type OnProgress, withProgress } from "./pull-progress.ts";
 import { unlessRefused } from "./unless-refused.ts";
 
 /** With these, a service still gives the output of its last put. */
 const HARMLESS: readonly OutdatedReason["kind"][] = ["family", "renamed", "not-imported"];
 
-export async function pullFiles(context: ServerContext, request: PullRequest, actor: string): Promise<PulledFiles> {
-  const revision = await context.store.currentRevision();
-  const pulled = await pullAt(context, request, { actor, revision }).catch((error: unknown) => {
-    throw error instanceof RefusedError ? refused(error.message, error.diagnostics) : error;
-  });
-  if ((await context.store.currentRevision()) === revision) return pulled;
-  throw conflict("stale-basis", "desired state changed during the pull. No file was changed", "repeat the command");
+export async function pulledDocuments({ caches }: CacheContext, { files }: PullRequest): Promise<Submission> {
+  const read = await readFiles(caches, files);
+  if (read.kind === "ok") return read.value;
+  const message = "the files are invalid; none was changed";
+  throw new RequestError(400, { code: "Refused", message, diagnostics: read.diagnostics });
 }
 
-function refused(message: string, diagnostics: RefusedError["diagnostics"]): RequestError {
-  return new RequestError(400, { code: "Refused", message, diagnostics });
-}
-
-async function pullAt(
-  context: ServerContext,
+export async function pullFiles(
+  server: ServerContext,
   request: PullRequest,
-  { actor, revision }: { readonly actor: string; readonly revision: number },
+  { actor, onProgress }: { readonly actor: string; readonly onProgress: OnProgress },
 ): Promise<PulledFiles> {
-  const { store } = context;
   const { files, otherPaths = [], isCommitted = false } = request;
-  const read = await readFiles(context.caches, files);
-  if (read.kind === "error") throw refused("the files are invalid; none was changed", read.diagnostics);
-  const documents = read.value;
+  const documents = await pulledDocuments(server, request);
+  const { context, revision, held: allHeld } = await presentMoment(server);
+  const { store } = context;
   const now = await desiredNow(store);
   const present = await readPresentInputs(store, now);
   const all = await now.services();
@@ -60,7 +56,7 @@ async function pullAt(
   const load = request.load && (await compileLoad(context, request.load, actor));
   const wanted = load?.devices ?? [...new Set(services.flatMap(({ targets }) => targets))];
   const directory = { origin, isCommitted, documents, services, definitions: await now.definitions(), present };
-  const held = await heldIn(context, directory, load?.devices ?? []);
+  const held = heldIn(allHeld, directory, load?.devices ?? []);
   const devices = wanted.filter((id) => !held.devices.has(id));
   const { newer, edited } = await compareWithLastApplied(context, directory);
   const goal = presentGoal(context, services, await discoveryTargets(context));
@@ -77,7 +73,7 @@ async function pullAt(
     providerConfigs: await providerConfigs(now),
     breathe,
   };
-  const pulled = await pull({ files, documents, otherPaths }, sources);
+  const pulled = await pull({ files, documents, otherPaths }, withProgress(sources, onProgress));
   const isStatable = load !== undefined && pulled.notes.length === 0;
   const contradicted = isStatable ? await contradictedEdits({ files, documents, otherPaths }, sources, load) : ok([]);
   const nameOf = (id: string): string => present.inventory.device(id)?.name ?? id;

@@ -8,13 +8,12 @@ import type {
   DiscoveryActivities,
   DiscoveryOutcome,
 } from "../../../contract/workflows/discovery.ts";
-import type { DevicesRead } from "../../../contract/workflows/read-progress.ts";
 import { appendToList, loadPage, storeList } from "../../../graph/documents/stored-list.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { workingOn } from "../../../model/error-subject.ts";
-import type { CacheContext, CacheKind } from "../../base/caches.ts";
 import { newRunId } from "../../base/new-id.ts";
 import { notFound } from "../../base/request-error.ts";
+import { noteProgress } from "../../base/run-progress.ts";
 import { checkDiscoveryQuery, deviceDiscovery } from "../../intent/services/discovery.ts";
 import { findDevice, findDevices } from "../../inventory/devices/find-device.ts";
 import { refuseWithoutSpace } from "../../inventory/disk/new-work.ts";
@@ -25,9 +24,6 @@ const FORMAT = "tenure-discovery/1";
 
 /** Small devices share an activity, up to this number and this time. */
 const BATCH = { devices: 100, ms: 5000 };
-
-/** By the id of the run. The step runs in the process that serves the API. */
-const PROGRESS: CacheKind<DevicesRead> = { name: "discovery-progress", bytes: () => 200 };
 
 export async function startDiscovery(context: RequestContext, request: DiscoveryRequest): Promise<StartedRun> {
   const { store, temporal } = context;
@@ -64,19 +60,16 @@ async function discoverOne(
   device: string,
   done: number,
 ): Promise<DiscoveryOutcome> {
-  const { store, caches } = context;
+  const { store } = context;
   const { name } = await findDevice(store, device);
-  const onStep = (step: string): void =>
-    void caches.set(PROGRESS, submission, { done, total: devices.length, step: `${name}: ${step}` });
+  const onStep = (step: string): void => {
+    noteProgress(context, submission, { done, total: devices.length, step: `${name}: ${step}` });
+  };
   const discovery = await workingOn({ devices: [name] }, () =>
     deviceDiscovery(context, device, { kinds, definition }, onStep),
   );
   // Not canonical, so that the reply has the same order of members as that of a direct request.
   return { device, findings: await store.documents.put(JSON.stringify({ format: FORMAT, discovery })) };
-}
-
-export function discoveryProgress({ caches }: CacheContext, submission: string): DevicesRead | undefined {
-  return caches.get(PROGRESS, submission);
 }
 
 export async function storedDiscovery(store: GraphStore, digest: string): Promise<DeviceDiscovery> {

@@ -371,6 +371,7 @@ test("no activity that writes is left out", () => {
     "devicesToCompareAgain",
     "batchOpening",
     "discoverNext",
+    "computePull",
   ];
   // In the transaction journal, whose events have tests of their own.
   const locksOnly = ["beginTransaction", "refreshDevices", "awaitRecovery", "forgetFinished", "compareWitnesses"];

@@ -25,6 +25,7 @@ const ALLOWED: readonly [RegExp, readonly string[]][] = [
   [/\/secret-export$/, ["admin", "local"]],
   [/\/accept-guessed-secrets$/, READERS],
   [/ \/v1\/check$/, ["operator", "admin", "local"]],
+  [/ \/v1\/pulls/, ["operator", "admin"]],
   [/^GET | \/v1\/(tokens|session\/codes|discoveries)/, READERS],
   [/./, ["operator", "admin"]],
 ];
