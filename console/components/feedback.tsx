@@ -25,6 +25,7 @@ const TONES = {
     "exhausted",
     "behind",
     "changed",
+    "not-pulled",
     "no-job",
   ],
   bad: [

@@ -62,6 +62,13 @@ export interface OriginFiles {
   }[];
 }
 
+/** The last put of a directory with `--origin`, with or without a commit. */
+export interface OriginPut {
+  readonly origin: string;
+  /** The current one after the put. */
+  readonly revision: number;
+}
+
 interface FilesTable {
   /** Of the last applied commit of each origin. */
   readonly origins: readonly OriginFiles[];
@@ -73,6 +80,8 @@ interface FilesTable {
   readonly singleFiles?: readonly SingleFileRecord[] | undefined;
   /** Oldest first. An event has all of them, or omits them if they stay. */
   readonly separate?: readonly SeparateCommit[] | undefined;
+  /** Likewise. Releases before 0.28 omit them. */
+  readonly puts?: readonly OriginPut[] | undefined;
 }
 
 /** An event has all definitions and services, and the origins and single files that changed. */
@@ -84,11 +93,15 @@ export function openOriginFilesLog(folder: string, files: FileOperations): Promi
     name: "log of applied files",
     files,
     empty: { origins: [], definitions: [] },
-    apply: (table, { origins, definitions, services, singleFiles = [], separate = table.separate }) => ({
+    apply: (
+      table,
+      { origins, definitions, services, singleFiles = [], separate = table.separate, puts = table.puts },
+    ) => ({
       origins: [...table.origins.filter(({ origin }) => !origins.some((each) => each.origin === origin)), ...origins],
       definitions,
       services,
       ...(separate && { separate }),
+      ...(puts && { puts }),
       singleFiles: lastOfEachService([...(table.singleFiles ?? []), ...singleFiles]),
     }),
     lazy: true,

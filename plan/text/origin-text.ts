@@ -1,4 +1,5 @@
 /** The words for an origin in the CLI, the console and webhooks. */
+import { shellWord } from "../device/scope/scope-text.ts";
 import { revisionText } from "./revision-text.ts";
 import { counted, namesText } from "./value-text.ts";
 import type { RevisionFacts } from "../documents/revision-facts.ts";
@@ -7,6 +8,7 @@ interface OriginStatus
   extends Readonly<Record<"unapplied" | "changedServices" | "changedDefinitions" | "unknown", readonly unknown[]>> {
   readonly state: string;
   readonly applied?: { readonly notMerged?: true | undefined } | undefined;
+  readonly notPulled?: { readonly values: number } | undefined;
 }
 
 interface ChangedService {
@@ -20,12 +22,14 @@ export function originStateText({
   unapplied,
   changedServices,
   changedDefinitions,
+  notPulled,
   unknown,
 }: OriginStatus): string {
   const parts = [
     unapplied.length > 0 && `${counted(unapplied.length, "commit")} not applied`,
     changedServices.length > 0 && `${counted(changedServices.length, "service")} changed from elsewhere`,
     changedDefinitions.length > 0 && `${counted(changedDefinitions.length, "definition")} changed from elsewhere`,
+    notPulled && `${counted(notPulled.values, "value")} not pulled`,
     applied?.notMerged && "applied, not merged",
   ].filter(Boolean);
   if (parts.length === 0) return state.replaceAll("-", " ");
@@ -46,7 +50,16 @@ export function changedServiceText({ difference, cause }: ChangedService): strin
 /** For a plan that changes desired state without the files of these origins. */
 export function behindLines(origins: readonly string[] = []): readonly string[] {
   if (origins.length === 0) return [];
-  return [`This change is not in the files of ${namesText(origins)}. After it is applied, run: tenure pull DIR`];
+  const commands = [...new Set(origins.map(pullCommand))].join("; ");
+  return [`This change is not in the files of ${namesText(origins)}. After it is applied, run: ${commands}`];
+}
+
+/** An origin is an absolute path, or REPOSITORY/DIRECTORY. For the latter, the command is for the root of a checkout. */
+export function pullCommand(origin: string): string {
+  const directory = origin.startsWith("/") ? origin : origin.split("/").slice(1).join("/");
+  if (directory === "") return "tenure pull DIR";
+  const path = directory.replace(/^-/u, "./-");
+  return `tenure pull ${/^[\w./-]+$/u.test(path) ? path : shellWord(path)}`;
 }
 
 export const NO_FORGE = "It belongs to no configured repository, so only commits that were put are known.";

@@ -1,13 +1,17 @@
 /** Loads, accepted drift and puts of single files reach the files of a directory, on simulated IOS and EOS switches. */
 import { mkdirSync, readFileSync, readdirSync, renameSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import type { OriginStatus } from "../../contract/api/system/origins.ts";
+import { SchemaCache } from "../../graph/documents/typed-documents.ts";
+import { readApiAccess } from "../../runtime/api/api-access.ts";
 import { platformOf } from "../../simulator/shell/releases.ts";
 import { ShellSession } from "../../simulator/shell/shell-session.ts";
 import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
 import { startingConfig } from "../../simulator/shell/starting-config.ts";
 import { commandLine } from "../support/cli/lab.ts";
 import { DirectoryLab, ruled } from "../support/directory-lab.ts";
+import { eventually } from "../support/eventually.ts";
 import { LOGIN, type Site, startSite } from "../support/pipeline-site.ts";
 import { CONFIRM, UNDRAIN, drain, mtu, procedureLab } from "../support/procedure-lab.ts";
 
@@ -114,8 +118,71 @@ class Network extends DirectoryLab {
       services.filter(({ targets, status }) => this.#shells.has(targets[0]!) && status.kind !== "consistent"),
     ).toEqual([]);
     expect(await this.tenure(0, "pull", this.path, "--preview")).toContain("Nothing to pull");
+    expect((await originOf(name)).notPulled).toBeUndefined();
   }
 }
+
+async function originOf(name: string, query = {}): Promise<OriginStatus> {
+  const { origins } = await site.api.get<{ origins: OriginStatus[] }>("/status", query);
+  return origins.find(({ origin }) => origin === `net/${name}`)!;
+}
+
+async function metrics(): Promise<string> {
+  const { address = "", token = "" } = (await readApiAccess(site.folder)) ?? {};
+  return (await fetch(`${address}/metrics`, { headers: { authorization: `Bearer ${token}` } })).text();
+}
+
+test("an origin without a commit is behind after a load, until it is pulled and put", async () => {
+  const net = await Network.adopted("m", ["m1"]);
+  expect(await originOf("m")).toMatchObject({ state: "up-to-date" });
+  const plan = await cli.ok("load m1 @", `interface ${PORT}\n description printer\n`);
+  expect(plan).toContain("not in the files of net/m. After it is applied, run: tenure pull m\n");
+  expect(plan.trimEnd().split("\n").length, plan).toBeLessThanOrEqual(10);
+  await cli.apply("load m1 @", "snmp-server contact noc@example.net\n");
+  const behind = { state: "not-pulled", notPulled: { values: 1, devices: ["m1"] } };
+  expect(await originOf("m")).toMatchObject(behind);
+  expect(await cli.ok("status")).toMatch(
+    /origin net\/m: 1 value not pulled\n.*\n {2}not pulled from m1 \(tenure pull m\)/u,
+  );
+  expect(await metrics()).toContain('tenure_origin_state{origin="net/m",state="up-to-date"} 0');
+  expect(await metrics()).toContain('tenure_origin_unpulled_values{origin="net/m"} 1');
+
+  net.edit("devices/m1.yaml", "name: cameras-m", "name: video");
+  await net.put("--origin", "net/m");
+  expect(await originOf("m"), "after an unrelated put").toMatchObject(behind);
+  await net.pull();
+  await net.expectSettled("m");
+  expect(await originOf("m")).toMatchObject({ state: "up-to-date" });
+  await net.drift("m1", "vlan 40", "name cctv");
+  expect(await originOf("m")).toMatchObject({ state: "changed", changedServices: [{ difference: "overridden" }] });
+});
+
+test("an origin that states part of a device is behind after a load only until its next put", async () => {
+  const net = await Network.of("n", ["n1"]);
+  await net.write("vlan.yaml", { kind: "VLAN", name: "n-guests", targets: ["n1"], spec: { id: 60, name: "guests" } });
+  await net.put("--origin", "net/n");
+  expect(await originOf("n")).toMatchObject({ state: "up-to-date" });
+  await cli.apply("load n1 @", "snmp-server contact noc@example.net\n");
+  expect(await originOf("n")).toMatchObject({ state: "not-pulled", notPulled: { values: 1 } });
+  await net.put("--origin", "net/n");
+  expect(await originOf("n")).toMatchObject({ state: "up-to-date" });
+  await cli.apply("service remove n-guests");
+  expect(await originOf("n")).toBeUndefined();
+});
+
+test("a secret is lacking until a service refers to it", async () => {
+  const net = await Network.adopted("o", ["o1"]);
+  const counted = (): Promise<OriginStatus> =>
+    eventually("the share", async () => {
+      const status = await originOf("o", { shares: "true" });
+      return status.share!.uncounted === 0 ? status : undefined;
+    });
+  await net.drift("o1", "enable secret 9 $9$saltsaltsaltsa$hashhashhashhashhashhashhashhashhashhashhas");
+  expect(await counted()).toMatchObject({ state: "not-pulled", share: { lacking: 1, incomplete: ["o1"] } });
+  expect((await net.pull()).lines.join()).toContain("secretRef: existing");
+  await net.expectSettled("o");
+  expect(await counted()).toMatchObject({ state: "up-to-date", share: { lacking: 0 } });
+});
 
 test("a load and accepted drift reach the files, which keep their comments", async () => {
   const net = await Network.adopted("a", ["a1"]);
@@ -393,4 +460,33 @@ test("a changed variable is not undone, and a newer template reaches its file", 
   await net.pull();
   expect(net.texts()["port.yaml"]).toContain("description: ${vars.room}");
   expect(net.texts()["template.yaml"]).toContain("description: second");
+});
+
+test("a pull shows its progress, and gives the files of its first revision although changes are applied", async () => {
+  const net = await Network.adopted("p", ["p1", "p2"]);
+  for (const device of ["p1", "p2"]) await net.drift(device, "vlan 40", `name cctv-${device}`);
+  const { revision } = (await site.status()).health;
+  await originOf("p");
+  let release;
+  const held = new Promise((resolve) => (release = resolve));
+  const { get } = SchemaCache.prototype;
+  const schemas = vi.spyOn(SchemaCache.prototype, "get").mockImplementationOnce(async function (digest) {
+    await held;
+    return get.call(this, digest);
+  });
+  onTestFinished(() => schemas.mockRestore());
+  const files = Object.entries(net.texts()).map(([name, text]) => ({ name, text }));
+  const starting = site.api.post("/pulls", { files });
+  await eventually("the first device", () => schemas.mock.calls.length > 0 || undefined);
+  const started = await starting;
+  expect(await site.api.get(`/runs/${started.run}`)).toMatchObject({
+    progress: { done: 0, total: 2, step: expect.stringMatching(/^p\d: comparing$/u) },
+  });
+  for (const device of ["p1", "p2"]) await cli.ok(`load ${device} @ --record`, "vlan 40\n name later\n");
+  release();
+  const pulled = await site.api.get(`/pulls/${(await site.run(started)).files}`);
+  expect(pulled).toMatchObject({ revision, notPulled: [] });
+  expect(JSON.stringify(pulled.files)).toMatch(/cctv-p1/u);
+  expect(JSON.stringify(pulled.files)).toMatch(/cctv-p2/u);
+  expect((await net.pull()).lines.join()).toContain("later");
 });

@@ -1,4 +1,4 @@
-import { NO_FORGE, changedServiceText, originStateText } from "../../../plan/text/origin-text.ts";
+import { NO_FORGE, changedServiceText, originStateText, pullCommand } from "../../../plan/text/origin-text.ts";
 import type { OriginShare, OriginStatus, UnappliedCommit } from "../../../contract/api/system/origins.ts";
 import { type CommitLink, shortCommit } from "../../../contract/commit.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
@@ -9,14 +9,13 @@ import { timeText } from "../output/value-text.ts";
 const SHOWN = 20;
 
 export function originText(status: OriginStatus): string {
-  const { origin, applied, unapplied, changedServices, changedDefinitions, branch, unknown } = status;
+  const { origin, unapplied, changedServices, changedDefinitions, notPulled, branch, unknown } = status;
   const details = [
-    applied === undefined
-      ? "no commit was applied"
-      : `${applied.notMerged ? "applied, not merged" : "last applied"}: ${commitLabel(applied.commit)}, revision ${applied.revision}`,
+    appliedText(status),
     ...abridged(unapplied.map(unappliedText)),
     ...abridged(changedServices.map((each) => `service ${each.name} ${changedServiceText(each)}`)),
     ...abridged(changedDefinitions.map((each) => `definition ${each.name} ${changedServiceText(each)}`)),
+    ...(notPulled === undefined ? [] : [`not pulled from ${deviceRanges(notPulled.devices)} (${pullCommand(origin)})`]),
     ...(status.share === undefined ? [] : [shareText(status.share)]),
     ...unknown.map((reason) => `unknown: ${reason}`),
     ...(branch === undefined ? [NO_FORGE] : []),
@@ -27,11 +26,16 @@ export function originText(status: OriginStatus): string {
   return linesText([`origin ${origin}: ${originStateText(status)}`, ...details.map((line) => `  ${line}`)]);
 }
 
+function appliedText({ applied, lastPut }: OriginStatus): string {
+  if (applied !== undefined)
+    return `${applied.notMerged ? "applied, not merged" : "last applied"}: ${commitLabel(applied.commit)}, revision ${applied.revision}`;
+  return lastPut === undefined ? "no commit was applied" : `last put without a commit, revision ${lastPut}`;
+}
+
 function shareText({ devices, uncounted, values, inFiles, lacking, incomplete }: OriginShare): string {
   if (uncounted > 0) return `share: not counted yet for ${uncounted} of ${counted(devices, "device")}`;
   const share = `its services state ${percentage(inFiles, values)} of ${counted(devices, "device")}`;
-  if (lacking > 0)
-    return `${share}; ${deviceRanges(incomplete)}: ${counted(lacking, "value")} in no file (tenure pull DIR)`;
+  if (lacking > 0) return `${share}; ${deviceRanges(incomplete)}: ${counted(lacking, "value")} in no file`;
   return inFiles === values ? share : `${share}; the rest is secret, default, unmanaged or in other services`;
 }
 

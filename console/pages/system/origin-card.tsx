@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { NO_FORGE, changedServiceText, originStateText } from "../../../plan/text/origin-text.ts";
+import { NO_FORGE, changedServiceText, originStateText, pullCommand } from "../../../plan/text/origin-text.ts";
 import type { OriginStatus } from "../../../contract/api/system/origins.ts";
 import { shortCommit } from "../../../contract/commit.ts";
 import { visibleText } from "../../../model/visible-text.ts";
@@ -12,7 +12,7 @@ import { Table } from "../../components/table.tsx";
 import { Name, Sentence, Text, Time } from "../../components/text.tsx";
 
 export function OriginCard({ status }: { readonly status: OriginStatus }): ReactNode {
-  const { origin, state, applied, unapplied, changedServices, changedDefinitions, branch, unknown } = status;
+  const { origin, state, applied, unapplied, changedServices, changedDefinitions, notPulled, branch, unknown } = status;
   return (
     <Card title={`Origin ${visibleText(origin)}`} tools={<Badge state={state} />}>
       <Facts
@@ -26,6 +26,11 @@ export function OriginCard({ status }: { readonly status: OriginStatus }): React
                 <Commit commit={applied.commit} /> <Text>{applied.commit.pullRequest?.title}</Text>
               </>
             ),
+          "Not pulled": notPulled && (
+            <>
+              <Links to="devices" names={notPulled.devices} most={5} /> <Text>{`(${pullCommand(origin)})`}</Text>
+            </>
+          ),
           Branch:
             branch === undefined
               ? NO_FORGE

@@ -6,7 +6,7 @@ import { strings } from "../common.ts";
 import type { Output } from "../schema.ts";
 
 /** The first that holds. */
-export const ORIGIN_STATES = ["behind", "changed", "not-merged", "unknown", "up-to-date"] as const;
+export const ORIGIN_STATES = ["behind", "changed", "not-merged", "not-pulled", "unknown", "up-to-date"] as const;
 
 const unappliedCommit = z
   .object({
@@ -39,7 +39,11 @@ const originShare = z
     inFiles: z
       .int()
       .describe("The values that its services would give empty devices, as `tenure discover` counts them."),
-    lacking: z.int().describe("The values that no service would, apart from secrets, defaults and unmanaged nodes."),
+    lacking: z
+      .int()
+      .describe(
+        "The values that no service would, apart from defaults, unmanaged nodes and the secrets that a service refers to or no document can.",
+      ),
     incomplete: strings.describe("The devices that have those."),
   })
   .meta({ id: "OriginShare" });
@@ -57,11 +61,20 @@ export const originStatus = z
       })
       .optional()
       .describe("The last commit that desired state took. It is also in `unapplied` while devices lack it."),
+    lastPut: z.int().optional().describe("The revision after its last put, with or without a commit."),
     unapplied: z.array(unappliedCommit).describe("Oldest first."),
-    changedServices: z.array(changedService).describe("They differ from their files in the last applied commit."),
+    changedServices: z
+      .array(changedService)
+      .describe("They differ from their files in the last applied commit, or else in the last put."),
     changedDefinitions: z
       .array(changedService)
       .describe("The same for definitions, pools, vendor documents and compliance rules."),
+    notPulled: z
+      .object({ values: z.int(), devices: strings })
+      .optional()
+      .describe(
+        "The values that were added outside the files, and that no service states. On a device that the origin states only in part, those since its last put.",
+      ),
     branch: z
       .object({
         name: z.string(),

@@ -111,6 +111,11 @@ export async function forgetLostRevisions(store: GraphStore): Promise<void> {
     const applied = table.filter((each) => each.revision > revision).map((each) => ({ ...each, revision }));
     return applied.length === 0 ? undefined : { applied };
   });
+  await store.originFiles.record(({ definitions, services, puts = [] }) => {
+    if (puts.every((each) => each.revision <= revision)) return undefined;
+    const kept = puts.map((each) => ({ ...each, revision: Math.min(each.revision, revision) }));
+    return { origins: [], definitions, services, puts: kept };
+  });
 }
 
 /** Desired state matches the commit already. It counts as applied, so that an earlier commit cannot follow it. */

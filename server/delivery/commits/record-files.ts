@@ -14,6 +14,7 @@ import { planContents, unlessPruned } from "../../base/stored/stored-plan.ts";
 import { isBehind } from "../../inventory/transactions/unfinished-plans.ts";
 import { readFiles } from "../../base/stored/read-files.ts";
 import { filedService } from "./filed-service.ts";
+import { putsAfter } from "./put-origins.ts";
 import { definitionsAfter } from "./lost-files.ts";
 import { type OriginPath, originPaths } from "./file-homes.ts";
 import { plansBy } from "../../base/stored/groups/plans-by.ts";
@@ -90,6 +91,7 @@ export async function recordFiles(
     });
   }
   const present = await store.definitions();
+  const revision = await store.currentRevision();
   const isPut = ({ directory }: FiledService | FiledDefinition): boolean => isSubmitted({ directories }, directory);
   await store.originFiles.record((table) => {
     const lastDefinitions = table.definitions.filter((each) => isPut(each) && !each.isGone);
@@ -97,8 +99,10 @@ export async function recordFiles(
     const definitions = definitionsAfter(table.definitions, { directories, given, stored: present });
     const inPlace = withinScope(scope, "services", filed.inPlace, table.services?.filter(isPut));
     const services = servicesAfter(table.services ?? [], directories, inPlace);
-    const isSame = canonicalJson([definitions, services]) === canonicalJson([table.definitions, table.services ?? []]);
-    return isSame && origins.length === 0 ? undefined : { origins, definitions, services };
+    const puts = putsAfter(table.puts ?? [], directories ?? [], revision);
+    const recorded = canonicalJson([table.definitions, table.services ?? [], table.puts ?? []]);
+    const isSame = canonicalJson([definitions, services, puts]) === recorded;
+    return isSame && origins.length === 0 ? undefined : { origins, definitions, services, puts };
   });
 }
 

@@ -1,4 +1,4 @@
-/** The Git origins whose files will not state desired state once a plan is applied. */
+/** The origins whose files will not state desired state once a plan is applied. */
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import type { ServiceState } from "../../../services/desired-state.ts";
 import { isSubmitted } from "../../../services/documents/origins.ts";
@@ -6,11 +6,12 @@ import type { CacheContext } from "../../base/caches.ts";
 import { planSubject } from "../../base/stored/plan-subject.ts";
 import { planContents } from "../../base/stored/stored-plan.ts";
 import { plannedPut } from "../changes/newer-puts/last-files.ts";
+import { putOrigins } from "../commits/put-origins.ts";
 
 /** Undefined if there are none. A put of a directory or of a commit comes from the files. */
 export async function originsLeftBehind(context: CacheContext, plan: PlanRecord): Promise<string[] | undefined> {
   const { store } = context;
-  const origins = store.origins.table.map(({ origin }) => origin);
+  const origins = await putOrigins(store);
   if (origins.length === 0 || plan.body === undefined || plan.step !== undefined) return undefined;
   const put = await plannedPut(store, plan);
   if (put !== undefined && (put.isRefresh || (put.directories ?? put.commit) !== undefined)) return undefined;

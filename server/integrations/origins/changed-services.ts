@@ -1,4 +1,4 @@
-/** The services and definitions of an origin that differ from their files in its last applied commit. */
+/** The services and definitions of an origin that differ from their files in its last applied commit, or else its last put. */
 import type { ChangedService, OriginStatus } from "../../../contract/api/system/origins.ts";
 import type { OriginFiles } from "../../../graph/access/origin-files-log.ts";
 import type { GraphStore } from "../../../graph/store.ts";
@@ -11,7 +11,9 @@ import { revisionsFacts } from "../../intent/history/revision-facts.ts";
 import { matchesFile } from "../../delivery/commits/filed-service.ts";
 import { fileHomes } from "../../delivery/commits/file-homes.ts";
 import { appliedPaths, lastPutFiles } from "../../delivery/commits/single-files.ts";
+import type { KnownOrigin } from "./known-origins.ts";
 
+type Filed = Pick<OriginFiles, "services" | "definitions">;
 type Found = Omit<ChangedService, "cause"> & { readonly revision: number | undefined };
 
 export interface Changes extends Pick<OriginStatus, "changedServices" | "changedDefinitions"> {
@@ -27,14 +29,14 @@ const CHANGES: CacheKind<{ readonly inputs: readonly unknown[]; readonly changes
 /** Cached, because the watch for `origin.changed` asks every second. */
 export async function changesFromElsewhere(
   context: CacheContext,
-  origin: string,
-  files: OriginFiles | undefined,
+  { origin, applied, files: committed }: KnownOrigin,
 ): Promise<Changes> {
   const { store, caches } = context;
   const devices = (await store.devices()).map(({ name }) => name).join();
-  const inputs = [files, store.originFiles.table, store.origins.table, devices, await store.currentRevision()];
+  const inputs = [committed, store.originFiles.table, store.origins.table, devices, await store.currentRevision()];
   const known = caches.get(CHANGES, origin);
   if (known?.inputs.every((each, index) => each === inputs[index])) return known.changes;
+  const files = applied === undefined ? lastPutOfEach(store) : committed;
   const single = await singleFileServices(context, origin, files);
   const changes = {
     possibleServices: single.possible,
@@ -44,11 +46,16 @@ export async function changesFromElsewhere(
   return caches.set(CHANGES, origin, { inputs, changes }).changes;
 }
 
+function lastPutOfEach({ originFiles }: GraphStore): Filed {
+  const { services = [], definitions } = originFiles.table;
+  return { services, definitions: definitions.filter(({ isGone }) => !isGone) };
+}
+
 /** The services that were put from single files of the directory, and that its last applied commit lacks. */
 async function singleFileServices(
   context: CacheContext,
   origin: string,
-  files: OriginFiles | undefined,
+  files: Filed | undefined,
 ): Promise<{ readonly certain: readonly Found[]; readonly possible: readonly string[] }> {
   const certain: Found[] = [];
   const possible: string[] = [];
@@ -70,7 +77,7 @@ async function singleFileServices(
 async function changedDefinitions(
   store: GraphStore,
   origin: string,
-  files: OriginFiles | undefined,
+  files: Filed | undefined,
 ): Promise<readonly Found[]> {
   const isOwn = directoryTest(store, origin);
   const stored = new Map((await store.definitions()).map((each) => [each.name, each]));
@@ -82,11 +89,7 @@ async function changedDefinitions(
 }
 
 /** Without `files`, only overrides are found. */
-async function changedServices(
-  store: GraphStore,
-  origin: string,
-  files: OriginFiles | undefined,
-): Promise<readonly Found[]> {
+async function changedServices(store: GraphStore, origin: string, files: Filed | undefined): Promise<readonly Found[]> {
   const isOwn = directoryTest(store, origin);
   const filed = new Map(files?.services.filter(({ directory }) => isOwn(directory)).map((each) => [each.name, each]));
   const services = (await store.services()).filter(({ name, details }) => filed.has(name) || isOwn(details?.origin));

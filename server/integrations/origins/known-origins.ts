@@ -1,4 +1,4 @@
-/** The origins that have a commit, a plan, a CI job or an entry in `config.yaml`. */
+/** The origins that have a put, a plan, a CI job or an entry in `config.yaml`. */
 import { posix } from "node:path";
 import type { OriginFiles } from "../../../graph/access/origin-files-log.ts";
 import type { AppliedCommit } from "../../../graph/access/origin-log.ts";
@@ -13,6 +13,7 @@ import { planSubject } from "../../base/stored/plan-subject.ts";
 import { committedRevision } from "../../base/stored/stored-plan.ts";
 import { devicesLacking, unresolvedPartialPlans } from "../../inventory/transactions/unfinished-plans.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
+import { lastPutOf, putOrigins } from "../../delivery/commits/put-origins.ts";
 import { filesOf } from "../../delivery/commits/record-files.ts";
 import { plansBy } from "../../base/stored/groups/plans-by.ts";
 import { OUTSTANDING_BY_ORIGIN } from "../../base/stored/groups/groupings.ts";
@@ -24,6 +25,8 @@ export interface KnownOrigin {
   readonly repository: Repository | undefined;
   readonly applied: AppliedCommit | undefined;
   readonly files: OriginFiles | undefined;
+  /** The revision after its last put, with or without a commit. */
+  readonly lastPut: number | undefined;
   /** Its apply jobs, oldest first. */
   readonly jobs: readonly CiJob[];
   /** See `currentPlans`. */
@@ -44,7 +47,7 @@ export async function knownOrigins(context: RequestContext, all: readonly CiJob[
     ({ repository, directory }) => posix.join(repository, directory),
   );
   const names = new Set([
-    ...store.origins.table.map(({ origin }) => origin),
+    ...(await putOrigins(store)),
     ...(await plansBy(context, OUTSTANDING_BY_ORIGIN)).keys(),
     ...jobs.keys(),
     ...repositories.flatMap(({ settings: { name, directories = [] } }) =>
@@ -59,6 +62,7 @@ export async function knownOrigins(context: RequestContext, all: readonly CiJob[
       applied,
       damaged,
       files: applied && filesOf(store, applied),
+      lastPut: lastPutOf(store, origin),
       jobs: (jobs.get(origin) ?? []).filter(({ kind }) => kind === "apply"),
       plans: await currentPlans(context, origin, applied?.commit),
     };

@@ -11,8 +11,8 @@ interface OriginGauge {
 }
 
 /** A count that may be incomplete is never reported as 0. */
-function count({ unknown }: OriginStatus, { length }: readonly unknown[]): ReturnType<OriginGauge["series"]> {
-  return length === 0 && unknown.length > 0 ? [] : [[length]];
+function count({ unknown }: OriginStatus, value: number): ReturnType<OriginGauge["series"]> {
+  return value === 0 && unknown.length > 0 ? [] : [[value]];
 }
 
 const GAUGES: readonly OriginGauge[] = [
@@ -31,17 +31,22 @@ const GAUGES: readonly OriginGauge[] = [
   {
     name: "tenure_origin_unapplied_commits",
     help: "Merged commits that are not applied.",
-    series: (status) => count(status, status.unapplied),
+    series: (status) => count(status, status.unapplied.length),
   },
   {
     name: "tenure_origin_changed_services",
     help: "Services that differ from their files.",
-    series: (status) => count(status, status.changedServices),
+    series: (status) => count(status, status.changedServices.length),
   },
   {
     name: "tenure_origin_changed_definitions",
     help: "Definitions, pools, vendor documents and compliance rules that differ from their files.",
-    series: (status) => count(status, status.changedDefinitions),
+    series: (status) => count(status, status.changedDefinitions.length),
+  },
+  {
+    name: "tenure_origin_unpulled_values",
+    help: "Values that were added outside the files, and that no service states.",
+    series: (status) => count(status, status.notPulled?.values ?? 0),
   },
 ];
 

@@ -12,7 +12,7 @@ import { Announcer } from "./announcer.ts";
 import { BranchReadings } from "./branch-readings.ts";
 import { knownOrigins } from "./known-origins.ts";
 import { OriginShares } from "./origin-shares.ts";
-import { awaitsFirstReading, originStatus } from "./origin-status.ts";
+import { isProvisional, originStatus } from "./origin-status.ts";
 import { filesOf, recoverFiles } from "../../delivery/commits/record-files.ts";
 import { triedCommits } from "./unapplied-commits.ts";
 
@@ -105,7 +105,7 @@ export class OriginService {
       for (const known of all) {
         const branch = this.#readings.of(known);
         const status = await originStatus(this.#context, known, branch);
-        await this.#announcer.announce(status, awaitsFirstReading(known, branch));
+        await this.#announcer.announce(status, isProvisional(status, known, branch));
       }
     };
   }

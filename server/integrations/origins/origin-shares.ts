@@ -8,9 +8,10 @@ import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import { sortNaturally } from "../../../model/natural-order.ts";
 import type { DesiredDevice, ServiceState } from "../../../services/desired-state.ts";
 import { lackingValues } from "../../../services/discovery/lacking-values.ts";
+import { unstatedValues } from "../../../services/discovery/unstated-values.ts";
 import { isSubmitted } from "../../../services/documents/origins.ts";
 import { isDefect } from "../../base/defect.ts";
-import { originShare } from "../../intent/services/discovery.ts";
+import { discoveryTargets, originShare } from "../../intent/services/discovery.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
 import { type Countable, StampedCounts } from "./stamped-counts.ts";
 
@@ -59,7 +60,7 @@ export class OriginShares {
   }
 
   #countable(subject: Subject, services: readonly ServiceState[], revision: number): Countable<Counted> {
-    const { origin, device } = subject;
+    const { device } = subject;
     const { store, logDefect } = this.#context;
     return {
       key: keyOf(subject),
@@ -67,10 +68,7 @@ export class OriginShares {
         const desired = await store.desiredDevice(device.id, { revision });
         return desired === undefined ? "" : stampOf(desired, services);
       },
-      count: async () => {
-        const share = await originShare(this.#context, device, origin);
-        return share && { values: share.values, inFiles: share.inFiles, lacking: lackingValues(share.rest) };
-      },
+      count: () => countShare(this.#context, subject),
       report: (cause) => {
         if (isDefect(cause)) logDefect(new Error(`cannot count the share of ${device.name}`, { cause }));
       },
@@ -94,6 +92,15 @@ export class OriginShares {
       incomplete: sortNaturally(incomplete, String),
     };
   }
+}
+
+async function countShare(context: RequestContext, { origin, device }: Subject): Promise<Counted | undefined> {
+  const share = await originShare(context, device, origin);
+  const target = await (await discoveryTargets(context))(device.id);
+  if (share === undefined || target === undefined) return undefined;
+  // The rest has every secret that an empty device would not get, whether or not a document refers to it.
+  const secrets = unstatedValues(target).filter(({ isSecret }) => isSecret);
+  return { values: share.values, inFiles: share.inFiles, lacking: lackingValues(share.rest) + secrets.length };
 }
 
 function keyOf({ origin, device }: Subject): string {

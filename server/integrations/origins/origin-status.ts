@@ -1,22 +1,30 @@
+import { setTimeout as pause } from "node:timers/promises";
 import type { OriginStatus } from "../../../contract/api/system/origins.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
+import { errorMessage } from "../../../runtime/error-message.ts";
 import type { CacheContext } from "../../base/caches.ts";
+import type { RequestContext } from "../../inventory/request-context.ts";
 import type { BranchKnowledge } from "./branch-readings.ts";
 import { type Changes, changesFromElsewhere } from "./changed-services.ts";
 import { type KnownOrigin, baseCommit, earlyPull } from "./known-origins.ts";
 import { unappliedCommits } from "./unapplied-commits.ts";
+import { type Unpulled, unpulledValues } from "./unpulled-values.ts";
 
 const OVERDUE_MS = 60_000;
+const PATIENCE_MS = 5000;
+const UNCOUNTED = "the values that no file states are still being counted";
 const NO_CHANGES: Changes = { changedServices: [], changedDefinitions: [], possibleServices: [] };
 
 export async function originStatus(
-  context: CacheContext,
+  context: RequestContext,
   known: KnownOrigin,
   branch: BranchKnowledge,
 ): Promise<OriginStatus> {
-  const { origin, repository, applied, files } = known;
+  const { origin, repository, applied, files, lastPut } = known;
   const { reading } = branch;
-  const { possibleServices, ...changes } = applied ? await changesFromElsewhere(context, origin, files) : NO_CHANGES;
+  const { possibleServices, ...changes } =
+    lastPut === undefined ? NO_CHANGES : await changesFromElsewhere(context, known);
+  const unpulled = await unpulledInTime(context, known);
   const facts = {
     origin,
     applied: applied && {
@@ -24,16 +32,35 @@ export async function originStatus(
       revision: applied.revision,
       notMerged: isUnmerged(known, branch) || undefined,
     },
+    lastPut,
     unapplied: await unappliedCommits(context, known, reading),
     ...changes,
+    notPulled: typeof unpulled === "object" && unpulled.values > 0 ? unpulled : undefined,
     branch: repository && { name: repository.settings.branch, head: reading?.head, read: reading?.time },
-    unknown: [...unknowns(context, known, branch), ...possibleServiceTexts(possibleServices)],
+    unknown: [
+      ...unknowns(context, known, branch),
+      ...possibleServiceTexts(possibleServices),
+      ...(typeof unpulled === "string" ? [unpulled] : []),
+    ],
   };
   return { ...facts, state: stateOf(facts) };
 }
 
-/** Until the forge first answers or fails, a status is provisional. */
-export function awaitsFirstReading(known: KnownOrigin, { reading, error }: BranchKnowledge): boolean {
+/** A string says why they are unknown. A long count, as in a large fleet after a start, continues for the next request. */
+async function unpulledInTime(context: RequestContext, { origin, lastPut }: KnownOrigin): Promise<Unpulled | string> {
+  if (lastPut === undefined) return { values: 0, devices: [] };
+  const counting = unpulledValues(context, origin, lastPut).catch(
+    (error: unknown) => `the values that no file states cannot be counted: ${errorMessage(error)}`,
+  );
+  return Promise.race([counting, pause(PATIENCE_MS, UNCOUNTED, { ref: false })]);
+}
+
+/** Until the values are counted, and the forge first answers or fails. */
+export function isProvisional({ unknown }: OriginStatus, known: KnownOrigin, branch: BranchKnowledge): boolean {
+  return unknown.includes(UNCOUNTED) || awaitsFirstReading(known, branch);
+}
+
+function awaitsFirstReading(known: KnownOrigin, { reading, error }: BranchKnowledge): boolean {
   const hasBranch = known.repository !== undefined && baseCommit(known) !== undefined;
   return hasBranch && reading === undefined && error === undefined;
 }
@@ -69,6 +96,8 @@ function possibleServiceTexts(names: readonly string[]): readonly string[] {
 
 function stateOf({
   applied,
+  lastPut,
+  notPulled,
   unapplied,
   changedServices,
   changedDefinitions,
@@ -77,5 +106,6 @@ function stateOf({
   if (unapplied.length > 0) return "behind";
   if (changedServices.length + changedDefinitions.length > 0) return "changed";
   if (applied?.notMerged) return "not-merged";
-  return unknown.length > 0 || applied === undefined ? "unknown" : "up-to-date";
+  if (notPulled !== undefined) return "not-pulled";
+  return unknown.length > 0 || lastPut === undefined ? "unknown" : "up-to-date";
 }

@@ -10,7 +10,7 @@ import { type Hint, hasBlank } from "./hints.ts";
 import type { Lab } from "./lab.ts";
 
 /** These would start a server or change files, which no guard of the API can prevent. */
-const LOCAL = /^tenure (?:up|login|logout|init)\b| --out /u;
+const LOCAL = /^tenure (?:up|login|logout|init|pull)\b| --out /u;
 
 /** Why the hint does not work as printed. Empty if it does. */
 export async function followHint(lab: Lab, hint: Hint): Promise<readonly string[]> {

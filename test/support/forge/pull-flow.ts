@@ -11,6 +11,7 @@ import { platformOf } from "../../../simulator/shell/releases.ts";
 import { ShellSimulator } from "../../../simulator/shell/shell-simulator.ts";
 import { startingConfig } from "../../../simulator/shell/starting-config.ts";
 import { commandLine } from "../cli/lab.ts";
+import { eventually } from "../eventually.ts";
 import { LOGIN, startSite } from "../pipeline-site.ts";
 import { createRepository } from "./gitea-repository.ts";
 import type { Gitea } from "./gitea-server.ts";
@@ -73,10 +74,19 @@ export function pullFlow(gitea: () => Gitea): void {
     ).toEqual([undefined]);
     const paste = await cli.plan("load sw1 @", "interface GigabitEthernet1/0/5\n description printer\n");
     expect(await cli.ok(`plan show ${paste.plan}`)).toContain(
-      "not in the files of night/network. After it is applied, run: tenure pull DIR",
+      "not in the files of night/network. After it is applied, run: tenure pull network",
     );
     await site.apply(paste);
-    expect(await status()).toContain("sw1: 1 value in no file (tenure pull DIR)");
+    expect(await status()).toMatch(/origin night\/network: 1 value not pulled.*sw1: 1 value in no file/su);
+    await runJob();
+    expect(await openPulls()).toHaveLength(1);
+    await cli.apply(`plan revert ${paste.plan}`);
+    await runJob();
+    await eventually("the end of the pull request", async () => (await openPulls()).length === 0 || undefined);
+
+    await cli.apply("load sw1 @", "vlan 40\n name cameras\n");
+    await runJob();
+    await cli.apply("load sw1 @", "interface GigabitEthernet1/0/5\n description printer\n");
     await runJob();
     await runJob();
     const pulls = await openPulls();
@@ -89,5 +99,6 @@ export function pullFlow(gitea: () => Gitea): void {
     await repository.merge("alice", number);
     await put();
     expect(await runJob()).toContain("Nothing to pull");
+    expect(await status()).not.toContain("not pulled");
   });
 }
