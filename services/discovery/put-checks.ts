@@ -4,22 +4,23 @@ import type { Diagnostic } from "../../model/diagnostic.ts";
 import type { Item } from "../../model/item.ts";
 import { appendTo } from "../../model/grouped.ts";
 import { subtreeRoots } from "../../model/path.ts";
-import { itemsAfter } from "../desired-state.ts";
+import { type DesiredDevice, itemsAfter } from "../desired-state.ts";
 import type { Proposal, PutInstance } from "../ownership/propose.ts";
 import { DesiredChange } from "../ownership/unsent-nodes.ts";
 import type { Objection } from "./findings.ts";
 import { type DiscoveryTarget, type Objections, objectionOf } from "./trials.ts";
 
-/** A put is refused if it states a node that the device would not get, even an unchanged one. */
+/** A put is refused if it states a node that the device would not get, even an unchanged one. `real` is given for an emptied device. */
 export function unsentObjections(
   puts: readonly PutInstance[],
   proposal: Proposal,
   target: DiscoveryTarget,
+  real?: DesiredDevice,
 ): Objections {
   const { id, desired: before, schema, policy, quirks = { reserved: [] } } = target;
   const objections = new Map<string, Objection>();
   for (const writes of proposal.body.devices) {
-    const change = new DesiredChange({ before, writes, schema, policy, quirks });
+    const change = new DesiredChange({ before, real, writes, schema, policy, quirks });
     const all = change.refusals(proposal.wishes.flatMap(({ put }) => put));
     if (all.length === 0) continue;
     objections.set("", objectionOf("refused", all));

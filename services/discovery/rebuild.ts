@@ -6,7 +6,7 @@ import type { CompiledPut } from "../put/compile-changes.ts";
 import { proposePut } from "../put/put.ts";
 import { waitingConditions } from "../resources/conditions.ts";
 import { defect } from "./findings.ts";
-import { misfitObjections } from "./put-checks.ts";
+import { misfitObjections, unsentObjections } from "./put-checks.ts";
 import {
   type Candidate,
   type DiscoveryTarget,
@@ -55,7 +55,7 @@ export async function rebuild(
   const taken = new Set(start.stored.map(({ name }) => name));
   const trials = [...start.stored, ...(await withNewSecrets(candidates, taken, blank, options))];
   const { result, failures } = await withoutRefused(trials, blank, options, (compiled, open) =>
-    checkedPut(compiled, open, blank),
+    checkedPut(compiled, open, blank, target.desired),
   );
   const yields = new Map(result?.outputs.map((put) => [put.name, put.yields.get(target.id)]));
   const stored = start.stored.map(
@@ -64,18 +64,20 @@ export async function rebuild(
   return { items: result?.items ?? itemsAfter(blank.desired, undefined), failures, stored: new Map(stored) };
 }
 
-/** Refuses conflicts and nodes that do not fit the schema. It evaluates no `when`, which some published modules get wrong. */
+/** Everything that can refuse a put before a device is read. */
 async function checkedPut(
   compiled: CompiledPut,
   trials: readonly Trial[],
   blank: DiscoveryTarget,
+  real: DesiredDevice,
 ): Promise<Attempt<Pick<Rebuilt, "items"> & Pick<CompiledPut, "outputs">>> {
   const { outputs } = compiled;
   const proposed = await proposePut(compiled);
   if (proposed.kind === "error") return { objections: objectionsOf(proposed.diagnostics, trials) };
   const { proposal } = proposed.value;
   const items = itemsAfter(blank.desired, proposal.body.devices[0]);
-  const objections = misfitObjections(outputs, items, blank);
+  const misfits = misfitObjections(outputs, items, blank);
+  const objections = misfits.size > 0 ? misfits : unsentObjections(outputs, proposal, blank, real);
   return objections.size > 0 ? { objections } : { result: { items, outputs } };
 }
 

@@ -39,6 +39,8 @@ interface ChangeInput {
   /** Absent: they are built from the items. */
   readonly trees?: DesiredTrees | undefined;
   readonly before: DesiredDevice;
+  /** If `before` is made up: the real configuration, which shows the conditions that the device ignores. */
+  readonly real?: DesiredDevice | undefined;
   readonly writes: DeviceWrites;
   readonly schema: Schema;
   /** With the exemptions of the device's profile. */
@@ -122,10 +124,15 @@ export class DesiredChange {
 
   /** Schema nodes of which the device was seen to hold an instance under a false condition. */
   #ignoredByDevice(): ReadonlySet<DataSchemaNode> {
+    const { before, real, policy } = this.#input;
+    if (real !== undefined) {
+      const tree = this.#treeOf(itemsAfter(real, undefined));
+      return new Set([...falseConditions(tree, policy, undefined).values()].map(({ node }) => node.schema));
+    }
     const conditions = this.#conditionsBefore();
     const ignored = new Set<DataSchemaNode>();
     if (conditions.size === 0) return ignored;
-    for (const [path, { setBy }] of this.#input.before.items) {
+    for (const [path, { setBy }] of before.items) {
       const refused = setBy.kind === "service" || setBy.kind === "edit" ? undefined : covering(conditions, path);
       if (refused !== undefined) ignored.add(refused.node.schema);
     }

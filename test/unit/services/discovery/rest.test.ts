@@ -26,6 +26,8 @@ const EXTRAS = `module extras { yang-version 1.1; namespace "urn:test:extras"; p
     list handler { key name; leaf name { type string; } leaf script { type string; } }
     list server { key name; ordered-by user; leaf name { type string; } }
     list rule { key number; leaf number { type uint8; } leaf action { type string; } }
+    container remote { when "../api-token"; leaf port { type uint16; } }
+    container legacy { when "false()"; leaf port { type uint16; } }
     list realm { key pass-phrase; leaf pass-phrase { type string; } leaf port { type uint16; } }
   }
 }`;
@@ -101,6 +103,16 @@ test("secrets, and strings that look like secrets, stay out of the documents and
   expect(findings.share.rest.map(({ path, reason }) => `${reason} ${path}`).sort()).toEqual(
     ["api-token", "label", "password", "realm", "upload"].map((name) => `secret /extras:box/${name}`),
   );
+});
+
+test("the share lacks a node whose condition needs a missing one, and has one whose condition the device ignores", async () => {
+  const lab = await device({ "/box/api-token": "hush", "/box/remote/port": 1, "/box/legacy/port": 2 });
+  lab.load(lab.tree());
+  const { share } = await lab.discover();
+  expect(share.rest.map(({ path, reason }) => `${reason} ${path}`).sort()).toEqual([
+    "refused /extras:box/remote/port",
+    "secret /extras:box/api-token",
+  ]);
 });
 
 test("reserved, volatile and unmanaged nodes stay out, and only the unmanaged ones count", async () => {
