@@ -28,10 +28,12 @@ export function withoutChange(states: Versions<DesiredState>, plan: string): Res
   );
   const conflicts = services.conflicts.map((name) => `service ${name} has changed since`);
   const devices = new Map(states.now.devices);
+  const isManual = services.undone.size === 0 && services.conflicts.length === 0;
+  const mayOverride = isManual ? followerTest(states.now, states.before.revision) : () => false;
   for (const [id, now] of states.now.devices) {
     const [before, after] = [states.before.devices.get(id), states.after.devices.get(id)];
     if (before === undefined || after === undefined) continue;
-    const undone = undoDevice({ before, after, now }, plan);
+    const undone = undoDevice({ before, after, now }, plan, mayOverride);
     devices.set(id, undone.device);
     conflicts.push(...undone.conflicts.map((text) => `${now.name}: ${text}`));
   }
@@ -50,6 +52,18 @@ export function withoutChange(states: Versions<DesiredState>, plan: string): Res
   return ok({ revision: states.before.revision, devices, services: services.merged, definitions });
 }
 
+/**
+ * A service that has written nothing since has only taken over what was there, as after a pull. The revert
+ * of a manual edit overrides it, as another manual edit would.
+ */
+function followerTest({ devices }: DesiredState, revision: number): (service: string) => boolean {
+  const writers = new Set<string>();
+  for (const { items } of devices.values())
+    for (const { setBy, since } of items.values())
+      if (setBy.kind === "service" && since > revision) writers.add(setBy.service);
+  return (service) => !writers.has(service);
+}
+
 function conflictDiagnostic(message: string): Diagnostic {
   return { code: "revert-conflict", severity: "error", message, places: [] };
 }
@@ -59,7 +73,11 @@ interface UndoneDevice {
   readonly conflicts: readonly string[];
 }
 
-function undoDevice(versions: Versions<DesiredDevice>, plan: string): UndoneDevice {
+function undoDevice(
+  versions: Versions<DesiredDevice>,
+  plan: string,
+  mayOverride: (service: string) => boolean,
+): UndoneDevice {
   const { after, now } = versions;
   if (now.moduleSet !== after.moduleSet) return { device: now, conflicts: ["its YANG modules have changed since"] };
   const items = undo(
@@ -87,7 +105,8 @@ function undoDevice(versions: Versions<DesiredDevice>, plan: string): UndoneDevi
   const restored = new Set([...items.undone].filter((path) => !removed.has(path)).flatMap(subtreeRoots));
   const returning = [...items.undone].filter((path) => !now.items.has(path));
   const regrown = new Set([...returning.map(listPathText), ...pathsAndAncestors(returning.map(parentPathText))]);
-  const needed = newerLinks.filter(({ path, value, absent, exclusive }) => {
+  const needed = newerLinks.filter(({ service, path, value, absent, exclusive }) => {
+    if (mayOverride(service)) return false;
     if (exclusive !== undefined) return regrown.has(path);
     return absent === true
       ? restored.has(path)

@@ -51,7 +51,21 @@ test("a second revert has nothing to undo", () => {
   expect(picture(valueOf(target(told)))).toEqual(reverted);
 });
 
+test("the revert of a manual change overrides a service that has only taken it over", () => {
+  const told = history((story) => story.import("r1", { set: [[mtu, "9000"]] }), setMtu("a", "9000"));
+  expect(revert(told).state.services.get("a")?.status).toMatchObject({
+    kind: "inconsistent",
+    because: [{ path: mtu }],
+  });
+});
+
 test.each<[string, Step, Step, string]>([
+  [
+    "a service that builds on a manual change",
+    (story) => story.import("r1", { set: [[at.vlan("7")]] }),
+    (story) => story.putOne("b", { path: at.vlan("7"), relation: "depends" }, { path: mtu, value: "4000" }),
+    "is now also used by service b",
+  ],
   ["a newer value", setMtu("a", "9000"), setMtu("b", "4000"), `r1: ${mtu} was changed in revision 3 by service b`],
   ["a new owner of the value", setMtu("a", "9000"), setMtu("b", "9000"), `r1: ${mtu} is now also used by service b`],
   [
