@@ -16,6 +16,9 @@ export interface Placed extends NewDocument {
   readonly targets: readonly string[];
 }
 
+/** `tenure discover` gives each tenant such a file of its own. */
+const TENANT_FILE = /(?:^|\/)tenants\/[^/]+$/u;
+
 /** `tenants` is by service. */
 export function placeDocument(directory: Directory, added: Placed, tenants: ReadonlyMap<string, string>): void {
   const scored = directory.instances.map((each) => ({ each, score: likeness(each, added, tenants) }));
@@ -37,7 +40,7 @@ function likeness(other: InstanceDocument, added: Placed, tenants: ReadonlyMap<s
   const isSibling = isShared(added.targets)
     ? isShared(targets) && (isOfKind || (hasTenant && added.tenant !== undefined))
     : hasDevices;
-  if (!isSibling) return 0;
+  if (!isSibling || (!hasTenant && TENANT_FILE.test(other.position.source))) return 0;
   return 1 + Number(isOfKind) + 2 * Number(hasTenant) + 4 * Number(hasDevices && (isOfKind || !isShared(targets)));
 }
 

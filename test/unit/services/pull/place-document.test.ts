@@ -1,0 +1,19 @@
+import { expect, test } from "vitest";
+import { readSubmission } from "../../../../services/documents/documents.ts";
+import { Directory } from "../../../../services/pull/files/directory.ts";
+import { placeDocument } from "../../../../services/pull/files/place-document.ts";
+import { valueOf } from "../../../support/results.ts";
+
+const vlan = (id: number): string => `kind: VLAN\nname: vlan-${id}\ntargets: [a, b]\nspec: { id: ${id} }\n`;
+
+test.each([
+  ["tenants/red.yaml", "red", "tenants/red.yaml"],
+  ["tenants/red.yaml", "blue", "tenants/blue.yaml"],
+  ["vlans.yaml", "blue", "vlans.yaml"],
+])("beside a VLAN of tenant red in %s, one of tenant %s goes to %s", (name, tenant, expected) => {
+  const files = [{ name, text: vlan(10) }];
+  const directory = new Directory({ files, documents: valueOf(readSubmission(files)), otherPaths: [] });
+  const added = { name: "vlan-20", kind: "VLAN", targets: ["a", "b"], text: vlan(20), tenant };
+  placeDocument(directory, { ...added, path: `tenants/${tenant}.yaml` }, new Map([["vlan-10", "red"]]));
+  expect(directory.changes().map(({ path }) => path)).toEqual([expected]);
+});
