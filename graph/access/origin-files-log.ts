@@ -69,6 +69,15 @@ export interface OriginPut {
   readonly revision: number;
 }
 
+/** The last pull that changed the files in a directory. */
+export interface LastPull {
+  readonly origin: string;
+  /** Absolute, on the client's machine. */
+  readonly directory: string;
+  /** The digest of the document with its edits. */
+  readonly edits: string;
+}
+
 interface FilesTable {
   /** Of the last applied commit of each origin. */
   readonly origins: readonly OriginFiles[];
@@ -82,6 +91,8 @@ interface FilesTable {
   readonly separate?: readonly SeparateCommit[] | undefined;
   /** Likewise. Releases before 0.28 omit them. */
   readonly puts?: readonly OriginPut[] | undefined;
+  /** Likewise. */
+  readonly pulls?: readonly LastPull[] | undefined;
 }
 
 /** An event has all definitions and services, and the origins and single files that changed. */
@@ -95,13 +106,22 @@ export function openOriginFilesLog(folder: string, files: FileOperations): Promi
     empty: { origins: [], definitions: [] },
     apply: (
       table,
-      { origins, definitions, services, singleFiles = [], separate = table.separate, puts = table.puts },
+      {
+        origins,
+        definitions,
+        services,
+        singleFiles = [],
+        separate = table.separate,
+        puts = table.puts,
+        pulls = table.pulls,
+      },
     ) => ({
       origins: [...table.origins.filter(({ origin }) => !origins.some((each) => each.origin === origin)), ...origins],
       definitions,
       services,
       ...(separate && { separate }),
       ...(puts && { puts }),
+      ...(pulls && { pulls }),
       singleFiles: lastOfEachService([...(table.singleFiles ?? []), ...singleFiles]),
     }),
     lazy: true,

@@ -77,6 +77,13 @@ class Network extends DirectoryLab {
     await this.accept(device, "night shift");
   }
 
+  /** Gives the path of a file with these lines. */
+  ticket(lines: string): string {
+    const path = `${this.path}.txt`;
+    writeFileSync(path, lines);
+    return path;
+  }
+
   texts(): Record<string, string> {
     const names = readdirSync(this.path, { recursive: true, encoding: "utf8" }).filter((name) =>
       statSync(join(this.path, name)).isFile(),
@@ -325,6 +332,48 @@ test("an object that outlives its service gets a new document, which a second pu
   const { lines } = await net.pull();
   expect(lines).toEqual(["-name: vlan-40-w1", expect.stringMatching(/^\+name: vlan-40-w1-/u)]);
   await net.expectSettled("w");
+});
+
+test("a pull takes back the edits of the last one if desired state no longer has them", async () => {
+  const net = await Network.adopted("x", ["x1"]);
+  const before = net.texts();
+  const lines = `no vlan 40\nvlan 60\n name lab-x\ninterface ${PORT}\n switchport access vlan 60\n`;
+  const { plan } = await net.apply("load", "x1", net.ticket(lines));
+  await net.pull();
+  expect((await net.pull()).lines).toEqual([]);
+  await net.drift("x1", "vlan 60", "name test-x");
+  expect((await net.pull()).lines).toEqual(["-  name: lab-x", "+  name: test-x"]);
+  await net.drift("x1", "vlan 60", "name lab-x");
+  await net.apply("plan", "revert", plan);
+  net.edit("devices/x1.yaml", "name: desks-x", "name: office-x");
+  await net.tenure(3, "pull", net.path, "--preview");
+  await net.pull();
+  expect(net.texts()["devices/x1.yaml"]).toBe(before["devices/x1.yaml"]!.replace("desks-x", "office-x"));
+
+  net.edit("devices/x1.yaml", "vlan: 99", "vlan: 60");
+  expect((await net.pull()).lines, "the same edit by a person").toEqual([]);
+});
+
+test("a load can be reverted after it was pulled and put, and a device returns to its shared document", async () => {
+  const net = await Network.adopted("y", ["y1", "y2"]);
+  const before = net.texts();
+  const { plan } = await net.apply(
+    "load",
+    "y1",
+    net.ticket("no vlan 40\nvlan 60\n name lab-y\nvlan 10\n name other-y\n"),
+  );
+  await net.pull();
+  await net.expectSettled("y");
+  await net.apply("plan", "revert", plan);
+  await net.pull();
+  await net.expectSettled("y");
+  const all = Object.values(net.texts()).join("");
+  expect(all).not.toMatch(/lab-y|other-y/u);
+  expect(all.match(/cameras-y/gu)).toEqual(
+    Object.values(before)
+      .join("")
+      .match(/cameras-y/gu),
+  );
 });
 
 test("a template's service gets a parameter edit, or is named", async () => {

@@ -29,7 +29,7 @@ export function addPull(program: Command, cli: CliRun): void {
     ],
     run: async ({ session, args, options }) => {
       const directory = argument(args, 0);
-      const body = { ...(await readDirectory(session, directory)), origin: options.origin };
+      const body = { ...(await readDirectory(session, directory)), origin: options.origin, isPreview: options.preview };
       const pulled = await askServer(session, body);
       const drifted = await driftedAmong(session, pulled.devices);
       const isWritten = options.preview !== true;

@@ -18,6 +18,12 @@ const pullRequest = z.strictObject({
     .describe(
       "The files are those of a commit. Their edits then count from the last applied commit, not the last put.",
     ),
+  isPreview: z
+    .boolean()
+    .optional()
+    .describe(
+      "The files will not be edited. Otherwise the server remembers the edits, for the next pull of `directory`.",
+    ),
   load: z
     .strictObject({ devices: z.array(text).min(1), file, replace: z.array(text).max(200).optional() })
     .optional()
@@ -61,8 +67,7 @@ export type PulledFiles = Output<typeof pulledFiles>;
 export const pullRoutes = {
   "POST /v1/pulls": {
     role: "operator",
-    summary:
-      "Start a run that finds the edits with which the files of a directory state desired state. Changes nothing",
+    summary: "Start a run that finds the edits with which the files of a directory state desired state. Makes no plan",
     body: pullRequest,
     status: 202,
     reply: startedRun,

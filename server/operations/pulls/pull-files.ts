@@ -8,6 +8,14 @@ import type { Submission } from "../../../services/documents/documents.ts";
 import type { OutdatedReason } from "../../../services/inputs/outdated-reason.ts";
 import { type PresentInputs, outdatedReasons } from "../../../services/inputs/outdated.ts";
 import { contradictedEdits } from "../../../services/pull/contradicted-edits.ts";
+import { Directory, type FileChange } from "../../../services/pull/files/directory.ts";
+import {
+  type DocumentEdit,
+  carryEdit,
+  editsBetween,
+  reversed,
+  withChanges,
+} from "../../../services/pull/files/document-edits.ts";
 import type { NamedText, PullNote, PullSources, TrialPut } from "../../../services/pull/pull-sources.ts";
 import { pull } from "../../../services/pull/pull.ts";
 import { put } from "../../../services/put/put.ts";
@@ -21,10 +29,11 @@ import { discoveryTargets } from "../../intent/services/discovery.ts";
 import { readPresentInputs } from "../../intent/services/lifecycle/outdated-services.ts";
 import { desiredNow } from "../../inventory/devices/current-desired.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
+import { earlierEdits, placeOf, rememberEdits } from "./earlier-pull.ts";
 import { heldIn } from "./held-devices.ts";
 import { compareWithLastApplied, storedText } from "./last-applied.ts";
 import { compileLoad, goalAfter, presentGoal } from "./pull-goals.ts";
-import { presentMoment } from "./pull-moment.ts";
+import { type Moment, presentMoment } from "./pull-moment.ts";
 import { originOf, servicesOf } from "./pull-origin.ts";
 import { type OnProgress, withProgress } from "./pull-progress.ts";
 import { unlessRefused } from "./unless-refused.ts";
@@ -32,21 +41,49 @@ import { unlessRefused } from "./unless-refused.ts";
 /** With these, a service still gives the output of its last put. */
 const HARMLESS: readonly OutdatedReason["kind"][] = ["family", "renamed", "not-imported"];
 
-export async function pulledDocuments({ caches }: CacheContext, { files }: PullRequest): Promise<Submission> {
+export async function pulledDocuments(
+  { caches }: CacheContext,
+  { files }: Pick<PullRequest, "files">,
+): Promise<Submission> {
   const read = await readFiles(caches, files);
   if (read.kind === "ok") return read.value;
   const message = "the files are invalid; none was changed";
   throw new RequestError(400, { code: "Refused", message, diagnostics: read.diagnostics });
 }
 
-export async function pullFiles(
-  server: ServerContext,
+interface Caller {
+  readonly actor: string;
+  readonly onProgress: OnProgress;
+}
+
+/** Pulls into the files as they would be without the last pull, and carries the result into the real ones. */
+export async function pullFiles(server: ServerContext, request: PullRequest, caller: Caller): Promise<PulledFiles> {
+  const moment = await presentMoment(server);
+  if (request.load !== undefined) return pullAt(moment, request, caller);
+  const { store } = moment.context;
+  const { files, otherPaths = [] } = request;
+  const carried = async (edits: readonly DocumentEdit[]): Promise<readonly FileChange[]> => {
+    const directory = new Directory({ files, otherPaths, documents: await pulledDocuments(server, request) });
+    for (const edit of edits) carryEdit(directory, edit);
+    return directory.changes();
+  };
+  const earlier = await earlierEdits(store, placeOf(request));
+  const undone = earlier.length === 0 ? [] : await carried(earlier.map(reversed));
+  const own = withChanges(files, undone);
+  const pulled = await pullAt(moment, { ...request, files: [...own] }, caller);
+  const result = withChanges(own, pulled.files);
+  const changes = undone.length === 0 ? pulled.files : await carried(editsBetween(files, result));
+  if (request.isPreview !== true) await rememberEdits(store, placeOf(request), editsBetween(own, result));
+  return { ...pulled, files: changes };
+}
+
+async function pullAt(
+  { context, revision, held: allHeld }: Moment,
   request: PullRequest,
-  { actor, onProgress }: { readonly actor: string; readonly onProgress: OnProgress },
+  { actor, onProgress }: Caller,
 ): Promise<PulledFiles> {
   const { files, otherPaths = [], isCommitted = false } = request;
-  const documents = await pulledDocuments(server, request);
-  const { context, revision, held: allHeld } = await presentMoment(server);
+  const documents = await pulledDocuments(context, request);
   const { store } = context;
   const now = await desiredNow(store);
   const present = await readPresentInputs(store, now);

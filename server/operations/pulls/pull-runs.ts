@@ -1,10 +1,9 @@
-/** A pull as a workflow: its start, its step and its stored result. Files may hold secrets, so both are encrypted. */
+/** A pull as a workflow: its start, its step and its stored result. */
 import type { StartedRun } from "../../../contract/api/common.ts";
 import type { PullRequest, PulledFiles } from "../../../contract/api/pulls/routes.ts";
 import { workflowId } from "../../../contract/workflows.ts";
 import type { PullActivities } from "../../../contract/workflows/pull.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import type { SealedValue } from "../../../model/value.ts";
 import { newRunId } from "../../base/new-id.ts";
 import { notFound } from "../../base/request-error.ts";
 import { noteProgress } from "../../base/run-progress.ts";
@@ -12,6 +11,7 @@ import { findDevices } from "../../inventory/devices/find-device.ts";
 import { refuseWithoutSpace } from "../../inventory/disk/new-work.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
+import { decrypted, putEncrypted } from "./encrypted-json.ts";
 import { pullFiles, pulledDocuments } from "./pull-files.ts";
 import { originOf } from "./pull-origin.ts";
 
@@ -34,7 +34,7 @@ export function pullSteps(context: ServerContext): PullActivities {
   return {
     async computePull({ submission, request, actor }) {
       refuseWithoutSpace(store);
-      const pulled = await pullFiles(context, (await decrypted(store, REQUEST, request)) as PullRequest, {
+      const pulled = await pullFiles(context, (await stored(store, REQUEST, request)) as PullRequest, {
         actor,
         onProgress: (progress) => {
           noteProgress(context, submission, progress);
@@ -46,18 +46,11 @@ export function pullSteps(context: ServerContext): PullActivities {
 }
 
 export async function storedPull(store: GraphStore, digest: string): Promise<PulledFiles> {
-  return (await decrypted(store, RESULT, digest)) as PulledFiles;
+  return (await stored(store, RESULT, digest)) as PulledFiles;
 }
 
-async function putEncrypted({ documents }: GraphStore, format: string, value: object): Promise<string> {
-  return documents.put(JSON.stringify({ format, content: await documents.encrypt(JSON.stringify(value)) }));
-}
-
-async function decrypted({ documents }: GraphStore, format: string, digest: string): Promise<unknown> {
-  const isStored = /^[0-9a-f]{64}$/u.test(digest) && (await documents.has(digest));
-  const text = isStored ? await documents.getText(digest) : "";
-  if (!text.startsWith(`{"format":"${format}"`))
-    throw notFound("unknown-document", `there are no pulled files ${digest}; a prune deletes them`, "tenure pull DIR");
-  const { content } = JSON.parse(text) as { readonly content: SealedValue };
-  return JSON.parse(await documents.decrypt(content));
+async function stored(store: GraphStore, format: string, digest: string): Promise<unknown> {
+  const value = await decrypted(store, format, digest);
+  if (value !== undefined) return value;
+  throw notFound("unknown-document", `there are no pulled files ${digest}; a prune deletes them`, "tenure pull DIR");
 }

@@ -2,7 +2,7 @@
 import { appendTo, getOrCreate } from "../../../model/grouped.ts";
 import { sortNaturally } from "../../../model/natural-order.ts";
 import type { DeviceId, ServiceState } from "../../desired-state.ts";
-import { isPort } from "../../discovery/file-places.ts";
+import { isPort, slug } from "../../discovery/file-places.ts";
 import type { RestNode } from "../../discovery/findings.ts";
 import { type DeviceFindings, mergeFindings } from "../../discovery/merge-findings.ts";
 import { isResource } from "../../inputs/stored-text.ts";
@@ -51,7 +51,7 @@ class Proposer {
   readonly #devices: ReadonlyMap<DeviceId, PullDevice>;
   /** By service, then by device. */
   readonly #wordings = new Map<string, Map<DeviceId, readonly Wording[]>>();
-  /** The resource documents with several targets, by `objectKey`. */
+  /** The resource documents that further devices may join, by `objectKey`. */
   readonly #shared = new Map<string, ServiceState[]>();
   readonly #added: DeviceFindings[] = [];
   readonly #tenants = new Map<string, string>();
@@ -66,9 +66,15 @@ class Proposer {
     this.#sources = { ...sources, storedData };
     this.#taken = new Set(taken);
     this.#devices = new Map(sources.inventory.map((each) => [each.id, each]));
-    for (const service of goal.services.filter((each) => isResource(each) && each.targets.length > 1))
+    for (const service of goal.services.filter((each) => isResource(each) && this.#mayBeShared(each)))
       for (const object of resourcesOn(service.details, service.targets[0] ?? ""))
         if (!sources.frozen.has(service.name)) appendTo(this.#shared, objectKey(object), service);
+  }
+
+  /** Not a document that is named after its only device. */
+  #mayBeShared({ name, targets }: ServiceState): boolean {
+    const only = targets.length === 1 ? this.#devices.get(targets[0] ?? "") : undefined;
+    return only === undefined || !`-${name}-`.includes(`-${slug(only.name)}-`);
   }
 
   async run(): Promise<Proposals> {

@@ -50,9 +50,14 @@ export class DocumentFile {
     return read.kind === "ok" && read.value.length === 1;
   }
 
+  /** With the comments above it, but without a marker. */
+  bareAt(line: number): string {
+    return this.documentAt(line).replace(/^---[ \t]*/u, "");
+  }
+
   /** For a copy that is to follow the document. */
   copyOf(line: number): string {
-    const body = this.documentAt(line).replace(/^---[ \t]*/u, "");
+    const body = this.bareAt(line);
     const start = Math.max(body.search(CONTENT), 0);
     return body.slice(start);
   }

@@ -3,6 +3,7 @@ import { KINDS } from "../../../resources/families.ts";
 import { readSubmission } from "../../../services/documents/documents.ts";
 import { Inventory } from "../../../services/inputs/inventory.ts";
 import { resourceYaml } from "../../../services/inputs/stored-text.ts";
+import { withChanges } from "../../../services/pull/files/document-edits.ts";
 import { type NamedText, type PullSources, documentId } from "../../../services/pull/pull-sources.ts";
 import { type Pulled, pull } from "../../../services/pull/pull.ts";
 import { presentInMemory } from "../../../services/put/memory/present-in-memory.ts";
@@ -42,9 +43,7 @@ export async function pullInMemory(lab: ResourceLab, files: Files, applied: File
     breathe: () => Promise.resolve(),
   };
   const pulled = await pull({ files, documents: valueOf(readSubmission(files)), otherPaths: [] }, sources);
-  const changed = new Set(pulled.files.map(({ path }) => path));
-  const written = pulled.files.flatMap(({ path, text }) => (text === undefined ? [] : { name: path, text }));
-  return { ...pulled, after: [...files.filter(({ name }) => !changed.has(name)), ...written] };
+  return { ...pulled, after: withChanges(files, pulled.files) };
 }
 
 function editedDocuments(files: Files, applied: Files): ReadonlySet<string> {

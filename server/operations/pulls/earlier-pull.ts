@@ -1,0 +1,72 @@
+/**
+ * Until the files are put, the edits of a pull look like a person's. A later pull would keep them although desired state
+ * has changed again, and a put would repeat a reverted change. So each pull is remembered, and the next one of the same
+ * directory first takes those edits back.
+ *
+ *     step                  last applied   file       desired state
+ *     paste, pull           mtu 1500       mtu 9000   mtu 9000
+ *     revert                mtu 1500       mtu 9000   mtu 1500
+ *     pull                  mtu 1500       mtu 1500   mtu 1500
+ */
+import type { PullRequest } from "../../../contract/api/pulls/routes.ts";
+import type { LastPull } from "../../../graph/access/origin-files-log.ts";
+import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+import { appendTo } from "../../../model/grouped.ts";
+import type { DocumentEdit } from "../../../services/pull/files/document-edits.ts";
+import { documentId } from "../../../services/pull/pull-sources.ts";
+import { decrypted, putEncrypted } from "./encrypted-json.ts";
+
+const FORMAT = "tenure-pulled-edits/1";
+/** A CI job may get a new directory for each run. */
+const MAX_DIRECTORIES = 100;
+
+type Place = Pick<LastPull, "origin" | "directory">;
+
+interface Remembered extends DocumentEdit {
+  /** From `stampFinder`. */
+  readonly stamp: string;
+}
+
+export function placeOf({ origin = "", directory = "" }: PullRequest): Place {
+  return { origin, directory };
+}
+
+/** Without the edits of documents that were put since. A prune deletes an old record. */
+export async function earlierEdits(store: GraphStore, place: Place): Promise<readonly DocumentEdit[]> {
+  const last = store.originFiles.table.pulls?.find((each) => isAt(each, place));
+  const edits = last && ((await decrypted(store, FORMAT, last.edits)) as readonly Remembered[] | undefined);
+  if (edits === undefined) return [];
+  const stampOf = await stampFinder(store);
+  return edits.filter(({ id, stamp }) => stamp === stampOf(id));
+}
+
+/** They replace those of the last pull of that directory. */
+export async function rememberEdits(store: GraphStore, place: Place, edits: readonly DocumentEdit[]): Promise<void> {
+  const stampOf = await stampFinder(store);
+  const stamped = edits.map((each): Remembered => ({ ...each, stamp: stampOf(each.id) }));
+  const own = edits.length === 0 ? [] : [{ ...place, edits: await putEncrypted(store, FORMAT, stamped) }];
+  await store.originFiles.record(({ definitions, services, pulls = [] }) => {
+    const others = pulls.filter((each) => !isAt(each, place));
+    if (own.length === 0 && others.length === pulls.length) return undefined;
+    return { origins: [], definitions, services, pulls: [...others, ...own].slice(-MAX_DIRECTORIES) };
+  });
+}
+
+function isAt(pull: LastPull, { origin, directory }: Place): boolean {
+  return pull.origin === origin && pull.directory === directory;
+}
+
+/** The stamp of a document changes when a put stores it, or records another file for it. */
+async function stampFinder(store: GraphStore): Promise<(id: string) => string> {
+  const { services: filedServices = [], definitions: filedDefinitions } = store.originFiles.table;
+  const facts = new Map<string, unknown[]>();
+  const add = (kind: "service" | "definition", name: string, fact: unknown): void => {
+    appendTo(facts, documentId({ kind, name }), fact);
+  };
+  for (const { name, revision } of await store.services()) add("service", name, revision);
+  for (const { name, document } of await store.definitions()) add("definition", name, document);
+  for (const each of filedServices) add("service", each.name, each);
+  for (const each of filedDefinitions) add("definition", each.name, each);
+  return (id) => digestOf(canonicalJson(facts.get(id) ?? []));
+}
