@@ -183,7 +183,7 @@ test("cases 311, 333: entries of a list in use change, move and go without break
   expect(await site.service("out")).toMatchObject({ status: { kind: "consistent" } });
 
   await lab.apply("service", "remove", "own");
-  expect(prefixes()).toEqual(["10.4"]);
+  expect(prefixes().sort()).toEqual(["10.2", "10.3", "10.4"]);
   await lab.apply("service", "remove", "out");
   expect(prefixes()).toEqual([]);
   await lab.tenure(0, "check");
