@@ -12,7 +12,7 @@ import { startingConfig } from "../../simulator/shell/starting-config.ts";
 import { commandLine } from "../support/cli/lab.ts";
 import { DirectoryLab, ruled } from "../support/directory-lab.ts";
 import { eventually } from "../support/eventually.ts";
-import { LOGIN, type Site, startSite } from "../support/pipeline-site.ts";
+import { LOGIN, type Site, mtuPath, startSite } from "../support/pipeline-site.ts";
 import { CONFIRM, UNDRAIN, drain, mtu, procedureLab } from "../support/procedure-lab.ts";
 
 const PORT = "GigabitEthernet1/0/5";
@@ -474,6 +474,8 @@ test("a drain is not pulled, whether its procedure waits or has stopped", async 
   const net = new Network(site, "j");
   await net.tenure(0, "discover", "j1", "--out", net.path);
   await net.put("--origin", "net/j", "--adopt");
+  await net.apply("set", "j1", mtuPath(), "1400");
+  expect((await net.pull()).lines.join()).toContain("1400");
   const procedures = procedureLab(site);
   const plan = await procedures.untilPause({ steps: [drain("j1"), mtu("j1"), CONFIRM, UNDRAIN] });
   const held = { lines: [], output: expect.stringContaining(`j1: procedure ${plan.plan} may have temporary changes`) };

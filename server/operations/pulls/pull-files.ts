@@ -12,6 +12,7 @@ import { Directory, type FileChange } from "../../../services/pull/files/directo
 import {
   type DocumentEdit,
   carryEdit,
+  concerns,
   editsBetween,
   reversed,
   withChanges,
@@ -68,12 +69,16 @@ export async function pullFiles(server: ServerContext, request: PullRequest, cal
     return directory.changes();
   };
   const earlier = await earlierEdits(store, placeOf(request));
-  const undone = earlier.length === 0 ? [] : await carried(earlier.map(reversed));
+  // The documents of a procedure's devices are not pulled, so their edits must stay.
+  const held = (await store.devices()).filter(({ id }) => moment.held.has(id));
+  const kept = earlier.filter((edit) => concerns(edit, held));
+  const open = earlier.filter((edit) => !kept.includes(edit));
+  const undone = open.length === 0 ? [] : await carried(open.map(reversed).reverse());
   const own = withChanges(files, undone);
   const pulled = await pullAt(moment, { ...request, files: [...own] }, caller);
   const result = withChanges(own, pulled.files);
   const changes = undone.length === 0 ? pulled.files : await carried(editsBetween(files, result));
-  if (request.isPreview !== true) await rememberEdits(store, placeOf(request), editsBetween(own, result));
+  if (request.isPreview !== true) await rememberEdits(store, placeOf(request), [...kept, ...editsBetween(own, result)]);
   return { ...pulled, files: changes };
 }
 

@@ -1,7 +1,8 @@
 /** The difference between two versions of a directory, by document. It can be carried into a third version. */
+import { type SelectableDevice, selects } from "../../../model/device-selector.ts";
 import { grouped } from "../../../model/grouped.ts";
 import { readServiceDocuments } from "../../documents/documents.ts";
-import { type DataMap, isSameData, readData } from "../data/document-data.ts";
+import { type DataMap, isSameData, member, readData } from "../data/document-data.ts";
 import { mergeData } from "../data/merge-data.ts";
 import { type NamedText, documentId } from "../pull-sources.ts";
 import { DocumentFile } from "../text/document-file.ts";
@@ -46,6 +47,13 @@ export function editsBetween(before: readonly NamedText[], after: readonly Named
 
 export function reversed({ id, from, to }: DocumentEdit): DocumentEdit {
   return { id, from: to, to: from };
+}
+
+/** Whether either version targets one of the devices. */
+export function concerns({ from, to }: DocumentEdit, devices: readonly SelectableDevice[]): boolean {
+  if (devices.length === 0) return false;
+  const targets = [from, to].flatMap((each) => member(dataOf(each), "targets") ?? []);
+  return targets.some((each) => typeof each === "string" && devices.some((device) => selects(each, device)));
 }
 
 /** Makes the edit as far as the directory has what the edit replaces. Any other value stays. */
