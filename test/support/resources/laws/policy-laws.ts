@@ -152,7 +152,7 @@ export function policyLaws(set: FamilyCase): void {
         lab.remove("list");
         expect(lab.status("policy")).toBe("consistent");
         if (family !== "iosxe") return;
-        expect(entriesOf(lab)).toEqual(new Set(hosts(5)));
+        expect(entriesOf(lab)).toEqual(new Set(hosts(5, 6)));
         lab.remove("policy");
         expect(lab.text()).toBe("");
       });
