@@ -11,13 +11,16 @@ await build({
     index: "console/index.html",
     "assets/main": "console/main.tsx",
     "assets/console": "console/styles/console.css",
+    "assets/picker": "console/styles/picker.css",
     "assets/icon": "console/icon.svg",
   },
   outdir: "dist/console",
   loader: { ".html": "copy", ".svg": "copy" },
   external: ["/console/*"],
   bundle: true,
-  // The form library loads on demand. The server serves only asset names without hyphens.
+  conditions: ["style", "module"],
+  // The libraries for forms, tables, dates and the editor load on demand.
+  // The server serves only asset names without hyphens.
   splitting: true,
   chunkNames: "assets/chunk_[hash]",
   minify: true,

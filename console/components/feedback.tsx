@@ -95,11 +95,15 @@ export function Loaded<T>({ query, children }: LoadedProps<T>): ReactNode {
     <>
       <Failure error={query.error} />
       {query.data !== undefined && children(query.data)}
-      {query.isPending && (
-        <p className="empty" role="status">
-          Loading…
-        </p>
-      )}
+      {query.isPending && <Loading />}
     </>
+  );
+}
+
+export function Loading(): ReactNode {
+  return (
+    <p className="empty" role="status">
+      Loading…
+    </p>
   );
 }

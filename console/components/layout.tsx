@@ -1,8 +1,9 @@
-import { type ReactNode, useEffect, useRef } from "react";
+import { type ReactNode, Suspense, useEffect, useRef } from "react";
 import { Outlet, useLocation } from "react-router";
 import { useVersionMismatch } from "../api/server-version.ts";
-import { Notice } from "./feedback.tsx";
+import { Loading, Notice } from "./feedback.tsx";
 import { Navigation } from "./navigation.tsx";
+import { PageErrors } from "./page-errors.tsx";
 
 export function Layout(): ReactNode {
   const { pathname, key } = useLocation();
@@ -14,13 +15,17 @@ export function Layout(): ReactNode {
     scrollTo(0, 0);
   }, [pathname]);
   return (
-    <>
+    <div className="frame">
       <Navigation />
       {/* The key drops a page's state, so that no comment or review carries over to another plan. */}
       <main id="main" ref={main} tabIndex={-1} key={pathname}>
         {mismatch !== undefined && <Notice tone="bad" title="The server's version changed" lines={[mismatch]} />}
-        <Outlet />
+        <PageErrors>
+          <Suspense fallback={<Loading />}>
+            <Outlet />
+          </Suspense>
+        </PageErrors>
       </main>
-    </>
+    </div>
   );
 }

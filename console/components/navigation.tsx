@@ -4,16 +4,12 @@ import { Account } from "../pages/identity/account.tsx";
 import { useInbox } from "../pages/plans/plans-page.tsx";
 import { ThemeSelect } from "./theme.tsx";
 
-const PAGES = {
-  Plans: "/plans",
-  Devices: "/devices",
-  Services: "/services",
-  Definitions: "/definitions",
-  Pools: "/pools",
-  Search: "/search",
-  Compliance: "/compliance",
-  Revisions: "/revisions",
-  "Audit log": "/audit",
+/** Addresses by link text, in groups. */
+const GROUPS = {
+  Work: { Changes: "/plans" },
+  Network: { Devices: "/devices", Services: "/services", Search: "/search", Compliance: "/compliance" },
+  History: { Revisions: "/revisions", "Audit log": "/audit" },
+  Library: { Definitions: "/definitions", Pools: "/pools" },
 };
 
 /** On a narrow screen the pages and the account are behind a button, and the inbox stays in view. */
@@ -40,10 +36,10 @@ export function Navigation(): ReactNode {
       <Link className="brand" to="/">
         Tenure
       </Link>
-      {inboxLink("narrow-only")}
+      {inboxLink("bar-only")}
       <button
         type="button"
-        className="narrow-only"
+        className="bar-only"
         aria-expanded={open}
         aria-controls="pages account"
         onClick={() => {
@@ -56,14 +52,19 @@ export function Navigation(): ReactNode {
         <NavLink to="/" end>
           Overview
         </NavLink>
-        {inboxLink("wide-only")}
-        {Object.entries(PAGES).map(([name, to]) => (
-          <NavLink key={to} to={to}>
-            {name}
-          </NavLink>
+        {inboxLink("sidebar-only")}
+        {Object.entries(GROUPS).map(([group, pages]) => (
+          <div key={group} role="group" aria-label={group}>
+            <span aria-hidden>{group}</span>
+            {Object.entries(pages).map(([name, to]) => (
+              <NavLink key={to} to={to}>
+                {name}
+              </NavLink>
+            ))}
+          </div>
         ))}
       </nav>
-      <div id="account" className="row">
+      <div id="account">
         <ThemeSelect />
         <Account />
       </div>

@@ -33,18 +33,28 @@ export function usePage<Row>(rows: readonly Row[], size: number): readonly [read
   return [rows.slice(offset, offset + size), { offset, size, total: rows.length, onMove }];
 }
 
+/** Cells by column heading. */
+export type Columns<Row> = Readonly<Record<string, (row: Row) => ReactNode>>;
+
 interface TableProps<Row> {
   readonly rows: readonly Row[];
-  /** Cells by column heading. */
-  readonly columns: Readonly<Record<string, (row: Row) => ReactNode>>;
+  readonly columns: Columns<Row>;
   readonly keyOf?: (row: Row) => string;
   readonly empty?: ReactNode;
   /** Rows on a page. */
   readonly size?: number;
+  /** The `th` of a column. */
+  readonly header?: (heading: string) => ReactNode;
+  /** Before the content of a row's first cell. */
+  readonly prefix?: (row: Row) => ReactNode;
+  readonly toolbar?: ReactNode;
 }
 
+const plainHeader = (heading: string): ReactNode => <th key={heading}>{heading}</th>;
+
 /** On a narrow screen each row is a card, with its first cell as the heading. */
-export function Table<Row>({ rows, columns, keyOf, empty = "None.", size = 50 }: TableProps<Row>): ReactNode {
+export function Table<Row>(props: TableProps<Row>): ReactNode {
+  const { rows, columns, keyOf, empty = "None.", size = 50, header = plainHeader, prefix, toolbar } = props;
   const [page, pager] = usePage(rows, size);
   const box = useRef<HTMLDivElement>(null);
   const onMove = (offset: number): void => {
@@ -54,20 +64,20 @@ export function Table<Row>({ rows, columns, keyOf, empty = "None.", size = 50 }:
   if (rows.length === 0) return <p className="empty">{empty}</p>;
   return (
     <div className="table" ref={box}>
+      {toolbar}
       <table>
         <thead>
-          <tr>
-            {Object.keys(columns).map((heading) => (
-              <th key={heading}>{heading}</th>
-            ))}
-          </tr>
+          <tr>{Object.keys(columns).map(header)}</tr>
         </thead>
         <tbody>
           {page.map((row, index) => (
             <tr key={keyOf?.(row) ?? index}>
-              {Object.entries(columns).map(([heading, cell]) => (
+              {Object.entries(columns).map(([heading, cell], column) => (
                 <td key={heading} data-label={heading}>
-                  <div>{cell(row)}</div>
+                  <div>
+                    {column === 0 && prefix?.(row)}
+                    {cell(row)}
+                  </div>
                 </td>
               ))}
             </tr>

@@ -2,11 +2,11 @@ import type { ReactNode } from "react";
 import type { DeviceView } from "../../../contract/api/devices/views.ts";
 import { compareNames } from "../../../plan/review/device-ranges.ts";
 import { POLL, useRoute } from "../../api/queries.ts";
+import { DataTable } from "../../components/data-table.tsx";
 import { Loaded } from "../../components/feedback.tsx";
 import { Links } from "../../components/links.tsx";
 import { PageHeader } from "../../components/page-header.tsx";
 import { Search, StateSelect, matches, shownOf } from "../../components/search.tsx";
-import { Table } from "../../components/table.tsx";
 import { Name, Text, Time } from "../../components/text.tsx";
 import { useFilter } from "../../components/url-state.ts";
 import { useRole } from "../identity/session.ts";
@@ -14,6 +14,13 @@ import { DeviceStatus, deviceStates, labelsText } from "./device-status.tsx";
 import { CheckButton, CheckFailures, DriftPlanButtons, useDriftCheck } from "./drift.tsx";
 
 const STATES = ["quarantined", "drift", "not-saved", "unchecked", "not-imported", "paused", "in-sync"];
+
+const SORTED_BY = {
+  Device: ({ name }: DeviceView): string => name,
+  State: (device: DeviceView): string => deviceStates(device).join(),
+  Address: ({ address }: DeviceView): string => address,
+  Labels: labelsText,
+};
 
 const urgency = (device: DeviceView): number =>
   device.attention === undefined ? Number(device.sync.kind === "drift") : 2;
@@ -43,10 +50,11 @@ export function DevicesPage(): ReactNode {
       <CheckFailures check={check} />
       <Loaded query={query}>
         {() => (
-          <Table
+          <DataTable
+            sortBy={SORTED_BY}
             key={`${state} ${search}`}
             rows={devices}
-            keyOf={({ id }) => id}
+            keyOf={({ name }) => name}
             empty={all.length > 0 ? "No device matches the filters." : "No devices. Add one with tenure device add."}
             columns={{
               Device: ({ name }) => <Links to="devices" names={[name]} />,

@@ -67,7 +67,7 @@ export function PlansPage(): ReactNode {
   );
   return (
     <>
-      <PageHeader title="Plans" about="Every change to a device is a plan that a person approves.">
+      <PageHeader title="Changes" about="Every change to a device is a plan that a person approves.">
         {failedPlansUrl !== undefined && (
           <a href={failedPlansUrl} target="_blank" rel="noreferrer">
             Failed plans in Temporal

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
-import { teamZone } from "../../api/time-zone.ts";
+import { TimeField } from "../../components/time-field.tsx";
+import { orUndefined } from "../../components/url-state.ts";
 
 /** As for `--at` and `--until`. The server reads them. */
 export interface TypedWindow {
@@ -12,23 +13,15 @@ interface WindowProps {
   readonly onChange: (window: TypedWindow) => void;
 }
 
-/** Text fields, because a half-filled date picker has no value, and the change would then start at once. */
 export function WindowFields({ value, onChange }: WindowProps): ReactNode {
-  const field = (name: keyof TypedWindow, label: string, example: string): ReactNode => (
-    <label>
-      {label} ({teamZone()})
-      <input
-        placeholder={example}
-        maxLength={100}
-        value={value[name] ?? ""}
-        onChange={({ target }) => onChange({ ...value, [name]: target.value === "" ? undefined : target.value })}
-      />
-    </label>
-  );
+  const bound = (name: keyof TypedWindow) => ({
+    value: value[name] ?? "",
+    onChange: (text: string): void => onChange({ ...value, [name]: orUndefined(text) }),
+  });
   return (
-    <div className="window">
-      {field("at", "Start", "e.g. sat 22:00")}
-      {field("until", "End", "e.g. sun 02:00")}
+    <div className="form-row window">
+      <TimeField label="Start" example="sat 22:00" {...bound("at")} />
+      <TimeField label="End" example="sun 02:00" {...bound("until")} />
     </div>
   );
 }

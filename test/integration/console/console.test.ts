@@ -270,9 +270,9 @@ describePeer("console", missingChromium, () => {
     await card("History").getByRole("link").click();
     await expectText(card("Changes"), /service uplinks[^]*\+\s+mtu 9000/u);
     await expectAccessible("revision-diff");
-    for (const name of ["Revisions", "Plans"]) {
+    for (const name of ["Revisions", "Changes"]) {
       await link(name).click();
-      await page.getByRole("heading", { name }).waitFor();
+      await page.getByRole("heading", { name, level: 1 }).waitFor();
       await expectAccessible(name.toLowerCase());
     }
     expect(await link("Failed plans in Temporal").getAttribute("href")).toContain("TenurePhase");

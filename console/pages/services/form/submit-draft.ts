@@ -1,6 +1,7 @@
 /** Puts the form's instance and waits for its plan, so that a refusal comes back to the filled form. */
 import type { ServiceForm } from "../../../../contract/api/services/views.ts";
 import { ApiError, api } from "../../../api/request.ts";
+import { finished } from "../../../api/submissions.ts";
 import { type Draft, type Problem, SOURCE, documentOf, problemsOf } from "./instance-draft.ts";
 
 export type Submitted =
@@ -11,15 +12,10 @@ export async function submitDraft(draft: Draft, form: ServiceForm): Promise<Subm
   const expect = [{ service: draft.name.trim(), digest: form.instance?.digest }];
   const text = documentOf(draft);
   try {
-    const { submission } = await api.call("POST /v1/services", {
-      body: { files: [{ name: SOURCE, text }], expect, mode: "plan" },
-    });
-    for (;;) {
-      const view = await api.call("GET /v1/submissions/:submission", { params: { submission }, query: { wait: 20 } });
-      if (view.kind === "failed") throw new ApiError(view.error);
-      if (view.kind === "planned") return { kind: "planned", plan: view.plan.plan };
-      if (view.kind === "compiled") throw new Error("The server compiled the instance, but made no plan.");
-    }
+    const body = { files: [{ name: SOURCE, text }], expect, mode: "plan" } as const;
+    const view = await finished(await api.call("POST /v1/services", { body }));
+    if (view.kind === "compiled") throw new Error("The server compiled the instance, but made no plan.");
+    return { kind: "planned", plan: view.plan.plan };
   } catch (error) {
     const { diagnostics = [], omitted = 0 } = error instanceof ApiError ? error.body : {};
     if (diagnostics.length === 0) throw error;
