@@ -11,6 +11,7 @@ import { addPolicyRoutes } from "./system/policy-routes.ts";
 import { addCiRoutes } from "./ci/routes.ts";
 import { addDeviceRoutes } from "./devices/routes.ts";
 import { addFreezeRoutes } from "./freezes/routes.ts";
+import { addCalendarRoutes } from "./calendars/routes.ts";
 import { addHistoryRoutes } from "./history/routes.ts";
 import { addReportRoutes } from "./reports/routes.ts";
 import { addRunningRoutes } from "./running/routes.ts";
@@ -142,7 +143,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   const ci = new CiService(context);
   const origins = addCiRoutes(app, context, ci);
   addSystemRoutes(app, context, origins, options);
-  addDeviceRoutes(app, context, options.watches);
+  addDeviceRoutes(app, context, options);
   addCredentialRoutes(app, context);
   addServiceRoutes(app, context);
   addPullRoutes(app, context);
@@ -151,6 +152,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   addSourceRoutes(app, context, options);
   addPlanRoutes(app, context, ci);
   addFreezeRoutes(app, context);
+  addCalendarRoutes(app, context);
   addHistoryRoutes(app, context, logger);
   addRunningRoutes(app, context);
   addReportRoutes(app, context);

@@ -148,6 +148,8 @@ export interface ChangeServiceInput {
   readonly actor: string;
   /** The actor's roles, if they are limited to selectors. */
   readonly scope?: readonly ScopedRole[] | undefined;
+  /** `auth.secretRefs` applies even without users, because a browser asks. */
+  readonly limitsSecretRefs?: boolean | undefined;
   readonly mode: "plan" | "preview" | "record";
   readonly options: PlanOptions;
   /** Undefined: `DEFAULT_TIMING`. */

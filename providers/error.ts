@@ -92,6 +92,8 @@ export interface ProviderErrorInput {
   readonly reports?: readonly DeviceReport[];
   /** Replaces the general sentence of the code. */
   readonly remedy?: string;
+  /** The fingerprint of the device's own key or certificate, if it differs from the pin. */
+  readonly presented?: string;
   readonly cause?: unknown;
 }
 
@@ -102,6 +104,7 @@ export class ProviderError extends Error {
   readonly reports: readonly DeviceReport[];
   /** What a person should do now. */
   readonly remedy: string;
+  readonly presented: string | undefined;
 
   constructor(input: ProviderErrorInput) {
     super(input.message, input.cause === undefined ? undefined : { cause: input.cause });
@@ -111,6 +114,7 @@ export class ProviderError extends Error {
     this.details = input.details ?? [];
     this.reports = input.reports ?? [];
     this.remedy = input.remedy ?? meanings[input.code].remedy;
+    this.presented = input.presented;
   }
 }
 

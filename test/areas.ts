@@ -320,7 +320,7 @@ export const AREAS: readonly Area[] = [
         "pipeline",
         "credentials device-lists device-test export inventory literal-secrets next-credentials running-history",
       ),
-      ...tests("pipeline", "equal-devices planning-windows"),
+      ...tests("pipeline", "equal-devices fingerprints planning-windows"),
       ...tests("peers", "vault"),
       ...tests("integration/activities", "contact-device rotate-key running-versions unchanged-devices"),
       ...tests("integration/api", "api-devices"),

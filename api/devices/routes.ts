@@ -1,10 +1,15 @@
-import type { FastifyInstance, RouteShorthandOptions } from "fastify";
+import type { FastifyInstance, FastifyRequest, RouteShorthandOptions } from "fastify";
 import {
   addDevice,
   probeDevice,
   probeReport,
+  probedFingerprint,
   setDevice,
+  startFingerprint,
 } from "../../server/inventory/devices/contact/contact-device.ts";
+import { deviceOptions } from "../../server/inventory/devices/contact/device-options.ts";
+import { type AuthSettings, DEFAULT_AUTH } from "../../runtime/api/auth-settings.ts";
+import { isFromBrowser } from "../identity/caller.ts";
 import { recordingOf } from "../../server/operations/devices/recording.ts";
 import { deviceDetail } from "../../server/operations/devices/device-detail.ts";
 import { planDeviceTest } from "../../server/operations/devices/device-test.ts";
@@ -37,8 +42,16 @@ import { withDeviceWarnings } from "../../server/inventory/devices/device-warnin
 import { diffSnapshots } from "../../plan/state/snapshots.ts";
 import { getSnapshot } from "../../server/intent/state/snapshots.ts";
 
-export function addDeviceRoutes(app: FastifyInstance, context: RequestContext, watches?: WatchService): void {
+interface RouteOptions {
+  readonly auth?: AuthSettings | undefined;
+  readonly watches?: WatchService | undefined;
+}
+
+export function addDeviceRoutes(app: FastifyInstance, context: RequestContext, options: RouteOptions): void {
   const { store } = context;
+  const { watches, auth: { credentialRefs } = DEFAULT_AUTH } = options;
+  const contacting = (request: FastifyRequest): RequestContext =>
+    isFromBrowser(request) ? { ...context, allowedCredentials: credentialRefs } : context;
   const upload = uploadOptions();
   const updateMetadata = metadataUpdater(store);
 
@@ -47,11 +60,11 @@ export function addDeviceRoutes(app: FastifyInstance, context: RequestContext, w
     const detail = await withDeviceWarnings(context, await deviceDetail(context, params.device));
     return { ...detail, ...(await nearFreezes(store, [detail])) };
   });
-  route(app, "POST /v1/devices", ({ body, actor }) => addDevice(context, body, actor), upload);
+  route(app, "POST /v1/devices", ({ body, actor, request }) => addDevice(contacting(request), body, actor), upload);
   route(
     app,
     "POST /v1/devices/:device/settings",
-    ({ params, body, actor }) => setDevice(context, params.device, body, actor),
+    ({ params, body, actor, request }) => setDevice(contacting(request), params.device, body, actor),
     upload,
   );
   route(app, "POST /v1/devices/:device/metadata", async ({ params, body, actor, request }) => {
@@ -79,9 +92,22 @@ export function addDeviceRoutes(app: FastifyInstance, context: RequestContext, w
   route(app, "GET /v1/device-tests", async ({ query }) => testGroups(store, await listDevices(store, query)));
   route(app, "GET /v1/plans/:plan/recording", ({ params }) => recordingOf(context, params.plan));
 
-  route(app, "POST /v1/probes", ({ body, actor }) => probeDevice(context, body, actor), upload);
+  route(app, "POST /v1/probes", ({ body, actor, request }) => probeDevice(contacting(request), body, actor), upload);
   route(app, "GET /v1/probes/:probe", ({ params }) => probeReport(context, params.probe));
-  route(app, "POST /v1/inventory", ({ body, actor }) => loadInventory(context, body, actor), upload);
+  route(
+    app,
+    "POST /v1/fingerprints",
+    ({ body, actor, request }) => startFingerprint(contacting(request), body, actor),
+    upload,
+  );
+  route(app, "GET /v1/fingerprints/:probe", ({ params }) => probedFingerprint(context, params.probe));
+  route(app, "GET /v1/device-options", () => deviceOptions(context, credentialRefs));
+  route(
+    app,
+    "POST /v1/inventory",
+    ({ body, actor, request }) => loadInventory(contacting(request), body, actor),
+    upload,
+  );
 
   route(app, "POST /v1/imports", ({ body, actor }) => startImport(context, body, actor));
   route(app, "POST /v1/drift-checks", ({ body, actor }) => startDriftCheck(context, body.devices, actor));

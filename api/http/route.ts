@@ -4,6 +4,7 @@ import type { ParameterName, RouteDeclaration } from "../../contract/api/route.t
 import { type Declaration, type Endpoint, type Reply, routes } from "../../contract/api/routes.ts";
 import type { Output } from "../../contract/api/schema.ts";
 import type { EarlierCli } from "../../contract/plan-reader.ts";
+import { asLinkRequest } from "../../server/base/identity/browser-limits.ts";
 import { readInput } from "../../server/base/read-input.ts";
 import { badRequest } from "../../server/base/request-error.ts";
 import { actorOf } from "../identity/caller.ts";
@@ -73,7 +74,8 @@ export function route<E extends Endpoint>(
         reply: reply.code(status),
       };
       if (type !== undefined) reply.type(`${type}; charset=utf-8`);
-      return handle(call as Call<E>);
+      const run = (): ReturnType<Handler<E>> => handle(call as Call<E>);
+      return request.caller?.credential.kind === "local-link" ? asLinkRequest(run) : run();
     },
   });
 }

@@ -23,9 +23,14 @@ export function bearerToken({ headers }: FastifyRequest): string | undefined {
   return /^Bearer +(\S+)$/iu.exec(headers.authorization ?? "")?.[1];
 }
 
+/** Only a browser session has no token. */
+export function isFromBrowser(request: FastifyRequest): boolean {
+  return bearerToken(request) === undefined;
+}
+
 export function requestSource(request: FastifyRequest, { table }: UserDirectory): DecisionSource {
   return {
-    credential: credentialOf(table, callerOf(request), bearerToken(request) === undefined),
+    credential: credentialOf(table, callerOf(request), isFromBrowser(request)),
     address: request.ip,
   };
 }

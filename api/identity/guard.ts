@@ -10,9 +10,9 @@ import {
   hasScopedRole,
   requireRole,
 } from "../../server/base/identity/caller.ts";
-import { checkRestrictedFields } from "../../server/base/identity/restricted-fields.ts";
+import { checkBrowserFields, checkRestrictedFields } from "../../server/base/identity/restricted-fields.ts";
 import { refuseCrossSite, refuseUnknownHost } from "./browser-origin.ts";
-import { bearerToken, callerOf } from "./caller.ts";
+import { bearerToken, callerOf, isFromBrowser } from "./caller.ts";
 import type { CookieStore } from "./cookie-store.ts";
 import { AGENT_HEADER, AGENT_NAME, AGENT_NAME_FORM } from "../../contract/api/protocol.ts";
 import { badRequest } from "../../server/base/request-error.ts";
@@ -28,7 +28,9 @@ export function guardRequests(app: FastifyInstance, context: IdentityContext): v
     guardRequest(request, context);
     done();
   });
-  app.addHook("preHandler", ({ body, caller }, _reply, done) => {
+  app.addHook("preHandler", (request, _reply, done) => {
+    const { body, caller } = request;
+    if (caller !== undefined && isFromBrowser(request)) checkBrowserFields(body, context.settings);
     if (caller !== undefined) checkRestrictedFields(body, caller, context.settings);
     done();
   });
@@ -51,6 +53,8 @@ function guardRequest(request: FastifyRequest, context: IdentityContext): void {
   const caller = callerOf(request);
   // Only the handler for unknown routes has no role.
   if (role === undefined) return;
+  if (config.declaration?.notForLinks && caller.credential.kind === "local-link")
+    throw forbidden("the session of a sign-in link cannot send this request", "use the command line, or a token");
   // guard-scopes.ts checks the devices.
   if (config.declaration?.scope !== undefined && hasScopedRole(caller, [role].flat())) return;
   requireRole(caller, [role].flat());

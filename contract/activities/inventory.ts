@@ -53,6 +53,8 @@ export interface ContactRequest {
   /** Digest of a DownloadIndexDocument. */
   readonly downloadIndex?: string | undefined;
   readonly previous?: PreviousContact | undefined;
+  /** The probe ends before the login, and its report is a Fingerprint. */
+  readonly onlyFingerprint?: true | undefined;
 }
 
 export interface ContactResult {

@@ -20,6 +20,8 @@ export interface ProposalRequest {
   readonly agent?: string | undefined;
   /** The submitter's roles, if they are limited to selectors. */
   readonly scope?: readonly ScopedRole[] | undefined;
+  /** `auth.secretRefs` applies even without users, because a browser asks. */
+  readonly limitsSecretRefs?: boolean | undefined;
   /** Devices that could not be read. They get no repair. */
   readonly unread?: PlannedDevices["unreachable"];
   /** As in the options of a step's preview. */

@@ -30,6 +30,8 @@ export interface RouteDeclaration {
   readonly scope?: RouteScope;
   /** An agent may call it. Other routes refuse agents unless their method is GET. */
   readonly forAgents?: true;
+  /** It compiles files without `startChange`, so `auth.secretRefs` could not limit the session of a local sign-in link. */
+  readonly notForLinks?: true;
   readonly summary: string;
   readonly description?: string;
   readonly query?: z.ZodType;

@@ -3,6 +3,7 @@ import type { Output } from "./schema.ts";
 import { changeRoutes } from "./changes/routes.ts";
 import { ciRoutes } from "./ci/routes.ts";
 import { complianceRoutes } from "./compliance/routes.ts";
+import { calendarRoutes } from "./calendars/routes.ts";
 import { credentialRoutes } from "./credentials/routes.ts";
 import { deviceRoutes } from "./devices/routes.ts";
 import { freezeRoutes } from "./freezes/routes.ts";
@@ -33,6 +34,7 @@ type RouteTables = typeof systemRoutes &
   typeof poolRoutes &
   typeof pullRoutes &
   typeof freezeRoutes &
+  typeof calendarRoutes &
   typeof queryRoutes &
   typeof complianceRoutes &
   typeof planRoutes &
@@ -56,6 +58,7 @@ export const routes: RouteTables = {
   ...poolRoutes,
   ...pullRoutes,
   ...freezeRoutes,
+  ...calendarRoutes,
   ...queryRoutes,
   ...complianceRoutes,
   ...planRoutes,

@@ -27,6 +27,7 @@ export function certificateError(
       code: ProviderErrorCode.HostKeyMismatch,
       message: `the TLS certificate of ${target} does not match the pin: expected ${endpoint.pin}, received ${pin}`,
       remedy: "find out why the certificate changed; if it was renewed, give the new fingerprint with --tls-pin",
+      presented: pin,
     });
   }
   if (endpoint.mode === "insecure" || (endpoint.pin !== undefined && endpoint.ca === undefined)) return undefined;

@@ -29,6 +29,8 @@ export interface CompileContext extends CacheContext {
   readonly approvalPolicy?: ApprovalPolicy;
   /** Set: an agent asks, so no secret reference is read. */
   readonly agent?: string | undefined;
+  /** `auth.secretRefs` applies even without users, because a browser asks. */
+  readonly limitsSecretRefs?: boolean | undefined;
   readonly openSecrets?: (() => Promise<SecretBox>) | undefined;
 }
 

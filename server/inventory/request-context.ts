@@ -24,6 +24,8 @@ export interface RequestContext extends ServerContext {
   /** Fires when the server closes: a long poll then replies at once. */
   readonly closing: AbortSignal;
   readonly close: () => void;
+  /** Only for one request of a browser: the patterns of the credentials with which it may contact a device. */
+  readonly allowedCredentials?: readonly string[];
 }
 
 export type RequestOptions = Pick<RequestContext, "temporal" | "tasks"> &

@@ -81,6 +81,8 @@ export interface ServerContext
   readonly read: (digest: string) => Promise<string>;
   readonly profileOf: (device: DeviceRecord) => DeviceProfile;
   readonly quirksOf: (device: DeviceRecord) => DeviceQuirks;
+  /** The enabled providers, each with the names of its profiles. */
+  readonly providerChoices: () => readonly { readonly name: string; readonly profiles: readonly string[] }[];
   /** What a device worker needs to connect to the device and interpret its data. */
   readonly referenceOf: (device: DeviceRecord) => Promise<DeviceReference>;
   readonly device: (id: string) => Promise<DeviceRecord>;
@@ -113,6 +115,11 @@ export function serverContext({
     get approvalPolicy() {
       return policyOf(settings, access);
     },
+    providerChoices: () =>
+      registry.enabled().map(({ name, profiles: builtIn }) => {
+        const names = [...(profiles[name] ?? []), ...builtIn].map((each) => each.name);
+        return { name, profiles: [...new Set(names)].sort() };
+      }),
     useApproval(next) {
       settings = next;
     },

@@ -234,7 +234,7 @@ test.for([
   ["freeze sw9 --until +1h --reason r", "there is no device sw9"],
   ["freeze ams1 --until 2060-01-01T06:00 --reason r", "is in the past"],
   ["freeze ams1 --until 2060-02-01 --reason r", "add a time, such as '2060-02-01 06:00'"],
-  ["freeze ams1 --from +2d --until +1d --reason r", "is not later than --from"],
+  ["freeze ams1 --from +2d --until +1d --reason r", "is not later than the start"],
   ["freeze ams1 --from 2059-01-10 --until +1d --reason r", "is long past"],
   ["freeze ams1 --until soon --reason r", "is not a time"],
 ])("%s is refused", async ([line, message]) => {

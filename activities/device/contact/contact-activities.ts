@@ -15,6 +15,7 @@ import { discoveryReport, foundCommitClass } from "./discovery-report.ts";
 import { type IdentifiedDevice, withIdentifiedDevice } from "./identify-device.ts";
 import { DownloadCache, downloadsDocument } from "./module-downloads.ts";
 import { probeReport } from "./probe-report.ts";
+import { readFingerprint } from "./read-fingerprint.ts";
 import { dialectOf } from "../../../codec/cli/dialect.ts";
 import { readPlatform } from "../reported-facts.ts";
 
@@ -34,11 +35,14 @@ export function createContactActivities(options: ContactOptions): DeviceContact 
         return storeContact(options, request, identified, await discoverModules(stores, request, identified));
       }).catch(blameCredentials),
 
-    probeDevice: (request) =>
-      withIdentifiedDevice(options, request, async (identified) => {
-        const report = await probeReport(identified, () => discoverModules(stores, request, identified));
-        return { report: await documents.put(canonicalText(report)) };
-      }).catch(blameCredentials),
+    async probeDevice(request) {
+      const found = request.onlyFingerprint
+        ? readFingerprint(options, request)
+        : withIdentifiedDevice(options, request, (identified) =>
+            probeReport(identified, () => discoverModules(stores, request, identified)),
+          );
+      return { report: await documents.put(canonicalText(await found.catch(blameCredentials))) };
+    },
   };
 }
 

@@ -13,6 +13,7 @@ export const ciRoutes = {
   },
   "POST /v1/ci/plan": {
     role: "operator",
+    notForLinks: true,
     summary: "Show the plan of a pull request in a comment, without opening it",
     body: ciPlanRequest,
     status: 202,
@@ -20,6 +21,7 @@ export const ciRoutes = {
   },
   "POST /v1/ci/apply": {
     role: "operator",
+    notForLinks: true,
     summary: "Plan a merged commit, and count the reviews of its pull request as approvals",
     body: ciApplyRequest,
     status: 202,

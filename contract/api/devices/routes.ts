@@ -92,6 +92,24 @@ export const deviceRoutes = {
     reply: views.startedProbe,
   },
   "GET /v1/probes/:probe": { role: "viewer", summary: "Get the report of a probe", reply: views.probeReport },
+  "POST /v1/fingerprints": {
+    role: "admin",
+    summary: "Read the host key or TLS certificate of a new device, without logging in",
+    description: "It takes the body of POST /v1/devices, and refuses a name or address that is taken.",
+    body: requests.addDeviceRequest,
+    status: 202,
+    reply: views.startedProbe,
+  },
+  "GET /v1/fingerprints/:probe": {
+    role: "admin",
+    summary: "Get the fingerprint that a device presented",
+    reply: views.fingerprint,
+  },
+  "GET /v1/device-options": {
+    role: "admin",
+    summary: "List the credentials, providers and profiles that a new device may have",
+    reply: views.deviceOptions,
+  },
   "POST /v1/inventory": {
     role: "admin",
     summary: "Add and update devices by name",

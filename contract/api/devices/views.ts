@@ -203,6 +203,26 @@ export const probeReport = contactView
   .meta({ id: "ProbeReport" });
 export type ProbeReport = Output<typeof probeReport>;
 
+export const fingerprint = z
+  .object({
+    transport: z.enum(["ssh", "tls"]),
+    fingerprint: z.string().describe("For `hostKey.sha256` or `tls.pin`."),
+  })
+  .meta({
+    id: "Fingerprint",
+    description: "The host key or TLS certificate that a device presented. It is unverified.",
+  });
+export type Fingerprint = Output<typeof fingerprint>;
+
+export const deviceOptions = z
+  .object({
+    credentials: strings.describe("Allowed references: those in the settings, in use, or in the server's environment."),
+    credentialPatterns: strings.describe("The entries of `auth.credentialRefs` that have a `*`."),
+    providers: z.array(z.object({ name: z.string(), profiles: strings })),
+  })
+  .meta({ id: "DeviceOptions" });
+export type DeviceOptions = Output<typeof deviceOptions>;
+
 export const deviceDetail = deviceView
   .extend({
     ...contactView.shape,

@@ -117,6 +117,7 @@ export const planRoutes = {
   "POST /v1/procedures": {
     ...planning,
     scope: "compiled",
+    notForLinks: true,
     summary: "Create the plan of a procedure",
     body: procedureRequest,
   },

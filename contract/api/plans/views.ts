@@ -200,6 +200,7 @@ export const planDetail = planSummary
     schedule: z.array(scheduleSlot).optional().describe("Of an open plan to which a calendar applies: the first 50."),
     exceptions: z.array(z.object({ calendar: z.string(), message: z.string() })).optional(),
     exceptionHint: text.describe("While a calendar is closed for it: how it can get an exception."),
+    exceptionsBy: text.describe("With `exceptionHint`: the people who may grant it, as text. Absent: nobody."),
     leavesBehind: strings.optional().describe("Of an open plan: the origins whose files lack its change."),
     lateDevices: strings.optional().describe("Of a partial plan: the devices that get its change by themselves."),
     procedure: procedureStatus.optional(),

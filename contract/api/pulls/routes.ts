@@ -67,6 +67,7 @@ export type PulledFiles = Output<typeof pulledFiles>;
 export const pullRoutes = {
   "POST /v1/pulls": {
     role: "operator",
+    notForLinks: true,
     summary: "Start a run that finds the edits with which the files of a directory state desired state. Makes no plan",
     body: pullRequest,
     status: 202,

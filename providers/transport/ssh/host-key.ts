@@ -54,7 +54,7 @@ function mismatch(hop: Hop, presented: string, expected: string, source: string)
   return new ProviderError({
     code: ProviderErrorCode.HostKeyMismatch,
     message: `the host key of ${hop.target} is ${presented}, but ${expected} is ${source}`,
-    ...(hop.isJumpHost ? { remedy: JUMP_REMEDY } : { details }),
+    ...(hop.isJumpHost ? { remedy: JUMP_REMEDY } : { details, presented }),
   });
 }
 

@@ -15,6 +15,11 @@ export function exceptionHint(plan: string, closed: readonly Calendar[]): string
   const strict = closed.filter((each) => grantorsText(each) === undefined).map(({ name }) => name);
   if (strict.length > 0)
     return `add "${ALLOW_EXCEPTIONS}" to calendar ${namesText(strict)} and put it again, so that an admin can grant an exception`;
-  const people = [...new Set(closed.flatMap((each) => grantorsText(each) ?? []))].join(", and ");
-  return `ask ${people} to run: tenure plan except ${plan} --reason TEXT`;
+  return `ask ${exceptionsBy(closed) ?? ""} to run: tenure plan except ${plan} --reason TEXT`;
+}
+
+/** The people whose exceptions open all these calendars. Undefined if one of them allows none. */
+export function exceptionsBy(closed: readonly Calendar[]): string | undefined {
+  const people = [...new Set(closed.map(grantorsText))];
+  return people.length === 0 || people.includes(undefined) ? undefined : people.join(", and ");
 }

@@ -4,14 +4,15 @@ import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import { hasExpired, heldText } from "../../../plan/approval/approval-window.ts";
+import { type ApprovalWindow, hasExpired, heldText } from "../../../plan/approval/approval-window.ts";
 import { timesOf } from "../../../plan/approval/requested-window.ts";
 import { reasonsLine } from "../../../plan/review/reason.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
+import type { Calendar } from "../../../services/documents/calendars/calendar-types.ts";
 import { planWindow, isDeferred } from "../../base/stored/stored-plan.ts";
 import { zoneRulesWarnings } from "../../base/zone-rules.ts";
 import type { ZoneContext } from "../../inventory/server-context.ts";
-import { closedAt, exceptionHint } from "./exception-hints.ts";
+import { closedAt, exceptionHint, exceptionsBy } from "./exception-hints.ts";
 import { EXCEPTION, exceptionSubject, restrictionsOf } from "./restrictions.ts";
 import {
   type Schedule,
@@ -50,7 +51,7 @@ export async function heldFor({ store, timeZone }: ZoneContext, view: PlanView):
 export async function calendarFacts(
   { store, timeZone }: ZoneContext,
   view: PlanView,
-): Promise<Pick<PlanDetail, "schedule" | "exceptions" | "exceptionHint">> {
+): Promise<Pick<PlanDetail, "schedule" | "exceptions" | "exceptionHint" | "exceptionsBy">> {
   const exceptions: NonNullable<PlanDetail["exceptions"]>[number][] = [];
   for (const { name } of await storedCalendars(store)) {
     const granted = await store.condition(exceptionSubject(view.plan.plan, name), EXCEPTION);
@@ -59,18 +60,20 @@ export async function calendarFacts(
   const now = Date.now();
   const batches = await presentSchedule(store, view, now);
   const slots = batches.flatMap((batch) => batch.map((slot) => slotView(slot, now, timeZone)).sort(byStart));
-  const hint = emergencyHint(view, batches.flat(), now);
+  const closed = closedCalendars(view, batches.flat(), now);
+  const hint = emergencyHint(view, closed);
   return {
     ...(slots.some(({ calendars }) => calendars.length > 0) && { schedule: slots.slice(0, SHOWN_SLOTS) }),
     ...(exceptions.length > 0 && { exceptions }),
-    ...(hint !== undefined && { exceptionHint: hint }),
+    ...(hint !== undefined && { exceptionHint: hint, exceptionsBy: exceptionsBy(closed) }),
   };
 }
 
 /** For the reply to an approval that leaves the plan waiting. */
 export async function exceptionNotices(store: GraphStore, view: PlanView): Promise<readonly string[]> {
   const now = Date.now();
-  const hint = emergencyHint(view, (await presentSchedule(store, view, now)).flat(), now);
+  const slots = (await presentSchedule(store, view, now)).flat();
+  const hint = emergencyHint(view, closedCalendars(view, slots, now));
   return hint === undefined ? [] : [hint];
 }
 
@@ -86,20 +89,31 @@ export async function zoneWarnings({ store, timeZone }: ZoneContext, view: PlanV
   ]);
 }
 
-async function presentSchedule(store: GraphStore, { plan, state }: PlanView, now: number): Promise<Schedule> {
-  if (FINAL_PLAN_STATES.has(state)) return [];
+export async function presentSchedule(store: GraphStore, view: PlanView, now: number): Promise<Schedule> {
+  if (FINAL_PLAN_STATES.has(view.state)) return [];
+  return planSchedule(store, view.plan, allowedSpan(await presentWindow(store, view), now));
+}
+
+/** That of its approvals, or else that of its request. */
+export async function presentWindow(store: GraphStore, { plan }: PlanView): Promise<ApprovalWindow> {
   const approved = await planWindow(store, plan.plan);
   const { window } = await readHeader(store, plan.digest);
   const requested = window && timesOf(window);
-  const times = { ...approved, at: approved.at ?? requested?.at, until: approved.until ?? requested?.until };
-  return planSchedule(store, plan, allowedSpan(times, now));
+  return { ...approved, at: approved.at ?? requested?.at, until: approved.until ?? requested?.until };
 }
 
-/** An exception does not bring forward a start that a person chose. A weekly window is no news before the approval. */
-function emergencyHint({ plan, state }: PlanView, slots: readonly Slot[], now: number): string | undefined {
+/**
+ * Those that an exception would open. It does not bring forward a start that a person chose. A weekly window is no
+ * news before the approval.
+ */
+export function closedCalendars({ state }: PlanView, slots: readonly Slot[], now: number): readonly Calendar[] {
   const due = slots.filter(({ within }) => within.from <= now);
-  if (state === PlanState.waiting && due.every((slot) => freezeOf(slot, now) === undefined)) return undefined;
-  const hint = exceptionHint(plan.plan, closedAt(restrictionsOf(due.flatMap(({ devices }) => devices)), now));
+  if (state === PlanState.waiting && due.every((slot) => freezeOf(slot, now) === undefined)) return [];
+  return closedAt(restrictionsOf(due.flatMap(({ devices }) => devices)), now);
+}
+
+function emergencyHint({ plan }: PlanView, closed: readonly Calendar[]): string | undefined {
+  const hint = exceptionHint(plan.plan, closed);
   return hint && `In an emergency, ${hint}`;
 }
 

@@ -55,14 +55,14 @@ function withRefusals(edit: Edit, { mode, unmatchedLines }: ChangeRequest["chang
 export async function compileStoredEdit(
   context: ServerContext,
   digest: string,
-  { actor, agent }: Pick<ProposalRequest, "actor" | "agent">,
+  { actor, agent, limitsSecretRefs }: Pick<ProposalRequest, "actor" | "agent" | "limitsSecretRefs">,
   supposed?: readonly DesiredDevice[],
 ): Promise<CompiledSubmission> {
   const document = await readFormat<EditDocument>(context.read, digest, "tenure-edit/1");
   const edit = JSON.parse(await context.store.documents.decrypt(document.edit)) as StoredEdit;
   const present = await stateFor(await desiredNow(context.store), document.devices, []);
   const state = supposed === undefined ? present : unownedState(present, supposed);
-  const keeperOf = secretKeepers({ ...context, agent });
+  const keeperOf = secretKeepers({ ...context, agent, limitsSecretRefs });
   const results = [];
   const notices: Notice[] = [];
   for (const id of document.devices) {

@@ -103,14 +103,14 @@ async function compile(
   request: ProposalRequest,
   { documentScope, throwIfCancelled }: Compilation,
 ): Promise<CompiledSubmission> {
-  const { submission, scope: roles } = request;
+  const { submission, scope: roles, limitsSecretRefs } = request;
   switch (submission.kind) {
     case "put": {
       const document = await decryptedSubmission(context.store, submission.document);
       const unread = await loadList(context.store, request.unread ?? []);
       // A retry compiles only documents that a person has approved.
       const agent = document.retry === undefined ? request.agent : undefined;
-      const compiled = await compilePut({ ...context, agent }, document, {
+      const compiled = await compilePut({ ...context, agent, limitsSecretRefs }, document, {
         driftOf: (id) => knownDrift(context, id),
         commit: submission.commit,
         documentScope,

@@ -4,6 +4,7 @@ import type { ChangeOptions, PlanPermissions } from "../../../contract/api/chang
 import { submitterScope } from "../scopes/proposal-scope.ts";
 import type { StartedSubmission } from "../../../contract/api/common.ts";
 import { type PlanLink, type PlanOptions, type Submission, workflowId } from "../../../contract/workflows.ts";
+import { isLinkRequest } from "../../base/identity/browser-limits.ts";
 import { badRequest } from "../../base/request-error.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
 import { newSubmission } from "../../base/new-id.ts";
@@ -91,6 +92,7 @@ export async function startChange(
       submission,
       actor,
       scope: isAutomatic ? undefined : submitterScope(store, actor),
+      ...(!isAutomatic && isLinkRequest() && { limitsSecretRefs: true }),
       mode: change.mode,
       options,
       timing,

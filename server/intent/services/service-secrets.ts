@@ -16,13 +16,15 @@ interface SecretSources {
   readonly openSecrets?: (() => Promise<SecretBox>) | undefined;
   readonly access?: AccessControl | undefined;
   readonly agent?: string | undefined;
+  readonly limitsSecretRefs?: boolean | undefined;
 }
 
 export const NO_REFERENCES =
   "the change needs a secretRef, and Tenure reads no file, variable or program for an agent; a person must submit it";
 
 /** Keepers by device id for one submission, in which each reference is read once. */
-export function secretKeepers({ store, openSecrets, access, agent }: SecretSources): (device: string) => SecretKeeper {
+export function secretKeepers(sources: SecretSources): (device: string) => SecretKeeper {
+  const { store, openSecrets, access, agent, limitsSecretRefs = false } = sources;
   const resolved = new Map<string, ResolvedSecret>();
   let box: SecretBox | undefined;
   let identityKey: IdentityKey | undefined;
@@ -38,7 +40,7 @@ export function secretKeepers({ store, openSecrets, access, agent }: SecretSourc
     async resolve(reference) {
       // Thrown, because a trial compilation would ignore a problem and plan something else.
       if (agent !== undefined) throw new RefusedError(NO_REFERENCES, []);
-      if (access?.hasUsers() && !isAllowedReference(access.secretRefs, reference))
+      if ((limitsSecretRefs || access?.hasUsers()) && !isAllowedReference(access?.secretRefs ?? [], reference))
         return { problem: "not allowed by auth.secretRefs in the server's config.yaml" };
       const secret = resolved.get(reference) ?? (await resolveSecret(reference));
       resolved.set(reference, secret);

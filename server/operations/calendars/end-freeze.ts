@@ -41,7 +41,7 @@ export async function endFreeze(
 }
 
 /** The active ones, or else the one that starts first. */
-function nextFreezes({ freezes }: Calendar, now: number): readonly Freeze[] {
+export function nextFreezes({ freezes }: Calendar, now: number): readonly Freeze[] {
   const remaining = freezes.filter(({ until }) => until > now).sort((a, b) => a.from - b.from);
   const active = remaining.filter(({ from }) => from <= now);
   return active.length > 0 ? active : remaining.slice(0, 1);
@@ -68,16 +68,23 @@ function endCommands(calendars: readonly Calendar[]): string {
   return commands.join("; ");
 }
 
-/** The directory would no longer state what is in effect, and the next edit of the file would bring the freeze back. */
-function refuseFiled(store: GraphStore, { name, freezes, windows }: Calendar, reasons: string): void {
+/** The directory that has the calendar's file, if any. */
+export function directoryOf(store: GraphStore, { name }: Calendar): string | undefined {
   const { definitions, origins } = store.originFiles.table;
   const filed = [...definitions, ...origins.flatMap((each) => each.definitions)];
   const file = filed.find((each) => each.name === CALENDAR_PREFIX + name);
-  if (file === undefined || file.isGone) return;
+  return file === undefined || file.isGone ? undefined : file.directory;
+}
+
+/** The directory would no longer state what is in effect, and the next edit of the file would bring the freeze back. */
+function refuseFiled(store: GraphStore, calendar: Calendar, reasons: string): void {
+  const { name, freezes, windows } = calendar;
+  const directory = directoryOf(store, calendar);
+  if (directory === undefined) return;
   const leave = freezes.length === 1 && windows.length === 0 ? " (leave freezes: [])" : "";
   throw conflict(
     "defined-in-file",
-    `the freeze ${reasons} is in the file of calendar ${name}, in ${file.directory}`,
+    `the freeze ${reasons} is in the file of calendar ${name}, in ${directory}`,
     `delete it from that file${leave}, and put or merge that as usual; no freeze delays the change of a calendar`,
   );
 }

@@ -2,10 +2,11 @@
 import { namesIn } from "../../../model/device-selector.ts";
 import type { StartedSubmission } from "../../../contract/api/common.ts";
 import type { StartFreezeRequest } from "../../../contract/api/freezes/requests.ts";
+import type { GraphStore } from "../../../graph/store.ts";
 import { LATEST_TIME, isOldStart } from "../../../plan/approval/approval-window.ts";
 import { appointmentText, spanText } from "../../../plan/text/time-text.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
-import type { Span } from "../../../services/documents/calendars/calendar-types.ts";
+import type { Calendar, Span } from "../../../services/documents/calendars/calendar-types.ts";
 import { readingAt } from "../../../services/documents/calendars/local-time.ts";
 import { newSubmission } from "../../base/new-id.ts";
 import { readTime } from "../../base/read-instant.ts";
@@ -41,6 +42,12 @@ export async function startFreeze(
   return planCalendar(context, calendar, { actor, title, comment, ids });
 }
 
+/** The plan after which `startFreeze` named this calendar. Undefined for any other calendar, and after a prune. */
+export async function planOfFreeze(store: GraphStore, { name }: Calendar): Promise<string | undefined> {
+  if (!name.startsWith("freeze-")) return undefined;
+  return (await store.plan(name.replace(/^freeze-/u, "p-")))?.plan.plan;
+}
+
 /** In whole minutes, which cover the requested time. */
 function readSpan(request: StartFreezeRequest, zone: string): Span {
   const now = Date.now();
@@ -48,13 +55,13 @@ function readSpan(request: StartFreezeRequest, zone: string): Span {
   const until = readTime(request.until, { zone, now, near: { after: Math.max(from, now) } });
   if (DATE_ALONE.test(request.until))
     throw badRequest(
-      `--until ${request.until} may or may not include that day; add a time, such as '${request.until} 06:00'`,
+      `the end ${request.until} may or may not include that day; add a time, such as '${request.until} 06:00'`,
     );
-  const end = `--until ${appointmentText(until, zone)}`;
+  const end = `the end, ${appointmentText(until, zone)},`;
   if (isOldStart(from, now))
-    throw badRequest(`--from ${appointmentText(from, zone)} is long past; omit it to start now`);
+    throw badRequest(`the start, ${appointmentText(from, zone)}, is long past; omit it to start now`);
   if (until <= now) throw badRequest(`${end} is in the past`);
-  if (until <= from) throw badRequest(`${end} is not later than --from ${appointmentText(from, zone)}`);
+  if (until <= from) throw badRequest(`${end} is not later than the start, ${appointmentText(from, zone)}`);
   if (until > LATEST_TIME) throw badRequest(`${end} is after the year 2099`);
   return { from: Math.floor(from / MINUTE_MS) * MINUTE_MS, until: Math.ceil(until / MINUTE_MS) * MINUTE_MS };
 }

@@ -22,6 +22,7 @@ const ALLOWED: readonly [RegExp, readonly string[]][] = [
   [/^(POST|DELETE) \/v1\/(probes|inventory|devices(\/:device(\/name|\/settings)?)?)$/, ["admin", "local"]],
   [/ \/v1\/(inbox|plans\/:plan\/(approve|reject|lift))$/, ["approver", "admin"]],
   [/ \/v1\/plans\/:plan\/(apply|cancel|retry|continue|except)$/, ["operator", "approver", "admin"]],
+  [/ \/v1\/(fingerprints|device-options)/, ["admin", "local"]],
   [/\/secret-export$/, ["admin", "local"]],
   [/\/accept-guessed-secrets$/, READERS],
   [/ \/v1\/check$/, ["operator", "admin", "local"]],

@@ -1,7 +1,7 @@
 /** Adds, changes and probes a device. Nothing is recorded unless the device replies. */
 import type { ContactRequest, ProbeResult } from "../../../../contract/activities/inventory.ts";
 import type { AddDeviceRequest, ProbeRequest, SetDeviceRequest } from "../../../../contract/api/devices/requests.ts";
-import type { ProbeReport, StartedDevice, StartedProbe } from "../../../../contract/api/devices/views.ts";
+import type { Fingerprint, ProbeReport, StartedDevice, StartedProbe } from "../../../../contract/api/devices/views.ts";
 import { formatAddress } from "../../../../contract/device-reference.ts";
 import { workflowId } from "../../../../contract/workflows.ts";
 import type { AddDeviceInput } from "../../../../contract/workflows/inventory.ts";
@@ -20,16 +20,29 @@ export async function addDevice(
   request: AddDeviceRequest,
   actor: string,
 ): Promise<StartedDevice> {
+  return startContact(context, actor, await firstContact(context, request));
+}
+
+/** The step before `addDevice`, for a person who confirms the key. It refuses what that would refuse. */
+export async function startFingerprint(
+  context: RequestContext,
+  request: AddDeviceRequest,
+  actor: string,
+): Promise<StartedProbe> {
+  return startProbe(context, actor, { ...(await firstContact(context, request)), onlyFingerprint: true });
+}
+
+async function firstContact(
+  context: RequestContext,
+  request: AddDeviceRequest,
+): Promise<Omit<AddDeviceInput, "submission" | "actor">> {
   const { name, labels, variables, providerConfigRef, ...settings } = withCanonicalTls(request);
   refuseIdAsName(name);
   if (await isRecorded(context.store, name))
     throw conflict("name-taken", `device ${name} already exists`, `change it with: tenure device set ${name}`);
   const contact = await newDeviceRequest(context, name, settings);
   await refuseTakenAddress(context.store, contact);
-  return startContact(context, actor, {
-    ...contact,
-    metadata: { labels, variables, providerConfigRef } as DeviceMetadata,
-  });
+  return { ...contact, metadata: { labels, variables, providerConfigRef } as DeviceMetadata };
 }
 
 export async function setDevice(
@@ -50,18 +63,34 @@ export async function probeDevice(
   request: ProbeRequest,
   actor: string,
 ): Promise<StartedProbe> {
+  return startProbe(context, actor, await probeContact(context, withCanonicalTls(request)));
+}
+
+async function startProbe(context: RequestContext, actor: string, contact: ContactRequest): Promise<StartedProbe> {
   const probe = newRunId("contact");
-  const input = { ...(await probeContact(context, withCanonicalTls(request))), submission: probe, actor };
+  const input = { ...contact, submission: probe, actor };
   const run = workflowId.probeDevice(probe);
   await context.temporal.start({ workflow: "probeDevice", id: run, input, reuse: "once" });
   return { run, probe };
 }
 
-export async function probeReport({ store, temporal }: RequestContext, probe: string): Promise<ProbeReport> {
+export async function probeReport(context: RequestContext, probe: string): Promise<ProbeReport> {
+  const report = await storedReport(context, probe);
+  if ("fingerprint" in report) throw notFound("unknown-run", `probe ${probe} read only a fingerprint`);
+  return report;
+}
+
+export async function probedFingerprint(context: RequestContext, probe: string): Promise<Fingerprint> {
+  const report = await storedReport(context, probe);
+  if ("fingerprint" in report) return report;
+  throw notFound("unknown-run", `probe ${probe} was not started for a fingerprint`);
+}
+
+async function storedReport({ store, temporal }: RequestContext, probe: string): Promise<ProbeReport | Fingerprint> {
   const run = workflowId.probeDevice(probe);
   const state = await temporal.state(run);
   if (state?.kind !== "completed") throw notFound("unknown-run", `there is no completed run ${run}`);
-  return JSON.parse(await store.documents.getText((state.result as ProbeResult).report)) as ProbeReport;
+  return JSON.parse(await store.documents.getText((state.result as ProbeResult).report)) as ProbeReport | Fingerprint;
 }
 
 /** A recorded device is probed with its settings, changed by those of the request. */

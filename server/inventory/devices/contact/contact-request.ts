@@ -7,6 +7,7 @@ import { TaskQueue, siteQueue } from "../../../../contract/temporal/task-queue.t
 import { canonicalJson } from "../../../../graph/canonical-json.ts";
 import type { DeviceRecord } from "../../../../graph/journal/device-record.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
+import { requireAllowedCredentials } from "../../../base/identity/browser-limits.ts";
 import { conflict } from "../../../base/request-error.ts";
 import type { RequestContext } from "../../request-context.ts";
 import { newDeviceId } from "../../../base/new-id.ts";
@@ -23,7 +24,7 @@ interface SharedInputs extends Pick<ContactRequest, "profiles" | "downloadIndex"
   readonly sites: Set<string | undefined>;
 }
 
-export interface ContactContext extends Pick<RequestContext, "store" | "profiles" | "temporal"> {
+export interface ContactContext extends Pick<RequestContext, "store" | "profiles" | "temporal" | "allowedCredentials"> {
   readonly shared?: SharedInputs;
 }
 
@@ -139,6 +140,7 @@ async function contactRequest(
     moduleSet: base.moduleSet,
     announcement: undefined,
   };
+  requireAllowedLogins(context, device);
   if (!sites.has(device.site)) await requireSiteWorkers(temporal, device.site);
   sites.add(device.site);
   return {
@@ -148,6 +150,13 @@ async function contactRequest(
     selection: settings.moduleSelection,
     ...documents,
   };
+}
+
+/** Also those that the request does not name: it could send recorded ones, or a jump host's default, to any address. */
+function requireAllowedLogins({ allowedCredentials }: ContactContext, device: DeviceReference): void {
+  if (allowedCredentials === undefined) return;
+  for (const { credentials } of [device, ...(device.ssh?.jumpHosts ?? [])])
+    requireAllowedCredentials(allowedCredentials, credentials);
 }
 
 /** With a misspelled site, the contact would wait forever and block the correction. */

@@ -39,7 +39,8 @@ export function parseAddress(address: string): { readonly host: string; readonly
   const host = match?.[1] ?? match?.[2];
   const port = match?.[3] === undefined ? undefined : Number(match[3]);
   if (host !== undefined && (port === undefined || (port >= 1 && port <= 65_535))) return { host, port };
-  throw badRequest(`address ${address} is not HOST:PORT`, [
+  // It is not quoted, because `admin:secret@r1` would reach the audit log.
+  throw badRequest("the address is not HOST:PORT", [
     {
       code: "address",
       severity: "error",

@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { calendarWarnings } from "../../../../analysis/calendars/calendar-warnings.ts";
 import { nextOpenSpan, stateAt } from "../../../../analysis/calendars/open-times.ts";
+import { windowsIn } from "../../../../analysis/calendars/period-windows.ts";
 import { calendarWeakenings } from "../../../../analysis/calendars/weakening.ts";
 import { outdatedRules, supersededRules } from "../../../../analysis/calendars/zone-rules.ts";
 import { slotLines } from "../../../../plan/text/schedule-text.ts";
@@ -264,4 +265,34 @@ test("a window is shown in the calendar's zone, and once in each zone whose time
     "r1: from Sat 12 Jan 2030 22:00 CET until Sun 13 Jan 2030 02:00 CET (calendar core)",
     "  that is from Sat 12 Jan 2030 16:00 EST until Sat 12 Jan 2030 20:00 EST",
   ]);
+});
+
+describe("the windows of a period", () => {
+  const windows = (from: string, until: string, ...calendars: object[]) =>
+    windowsIn(calendars.map(calendarOf), { from: Date.parse(from), until: Date.parse(until) }).map((each) =>
+      [each.from, each.until]
+        .map((time) => (time === undefined ? "open" : new Date(time).toISOString().slice(5, 16)))
+        .join(" "),
+    );
+
+  test("keep their bounds at the edges of the period, and follow summer time", () => {
+    expect(windows("2030-03-31T00:00Z", "2030-04-06T21:00Z", {})).toEqual([
+      "03-30T21:00 03-31T01:00",
+      "04-06T20:00 04-07T00:00",
+    ]);
+  });
+
+  test("are cut and left out by the freeze of another calendar", () => {
+    const freeze = { windows: undefined, freezes: [{ ...YEAR_END, from: "2030-12-22T00:00" }] };
+    expect(windows("2030-12-20", "2031-01-13", {}, freeze)).toEqual([
+      "12-21T21:00 12-21T23:00",
+      "01-11T21:00 01-12T01:00",
+    ]);
+    expect(windows("2030-12-20", "2031-01-13", freeze)).toEqual([]);
+  });
+
+  test("have no invented bounds if they never close", () => {
+    const always = { windows: [{ days: WEEKDAYS, from: "00:00", for: "24h" }] };
+    expect(windows("2030-01-01", "2030-02-01", always)).toEqual(["open open"]);
+  });
 });
