@@ -26,6 +26,9 @@ function onDemand(load: () => Promise<ComponentType>): ComponentType {
   return lazy(async () => ({ default: await load() }));
 }
 
+const AddDevicePage = onDemand(async () => (await import("./pages/devices/add/add-device-page.tsx")).AddDevicePage);
+const CalendarPage = onDemand(async () => (await import("./pages/calendar/calendar-page.tsx")).CalendarPage);
+const FreezePage = onDemand(async () => (await import("./pages/calendar/freeze-page.tsx")).FreezePage);
 const DevicesPage = onDemand(async () => (await import("./pages/devices/devices-page.tsx")).DevicesPage);
 
 export function Pages(): ReactNode {
@@ -47,6 +50,9 @@ export function Pages(): ReactNode {
         <Route path="definitions/:name" element={<DefinitionPage />} />
         <Route path="pools" element={<PoolsPage />} />
         <Route path="pools/:name" element={<PoolPage />} />
+        <Route path="add-device" element={<AddDevicePage />} />
+        <Route path="calendar" element={<CalendarPage />} />
+        <Route path="calendar/freeze" element={<FreezePage />} />
         <Route path="search" element={<SearchPage />} />
         <Route path="compliance" element={<CompliancePage />} />
         <Route path="compliance/:name" element={<RulePage />} />

@@ -6,7 +6,7 @@ import { ThemeSelect } from "./theme.tsx";
 
 /** Addresses by link text, in groups. */
 const GROUPS = {
-  Work: { Changes: "/plans" },
+  Work: { Changes: "/plans", Calendar: "/calendar" },
   Network: { Devices: "/devices", Services: "/services", Search: "/search", Compliance: "/compliance" },
   History: { Revisions: "/revisions", "Audit log": "/audit" },
   Library: { Definitions: "/definitions", Pools: "/pools" },

@@ -14,6 +14,7 @@ import { DeviceStatus, labelsText } from "./device-status.tsx";
 import { ViewContent, ViewTabs, useView } from "./device-views.tsx";
 import { Differences } from "./differences.tsx";
 import { CheckButton, CheckFailures, DriftPlanButtons, useDriftCheck } from "./drift.tsx";
+import { ImportButton } from "./first-import.tsx";
 import { NodeHistory } from "./node-history.tsx";
 
 export function DevicePage(): ReactNode {
@@ -32,6 +33,7 @@ function Device({ device }: { readonly device: DeviceDetail }): ReactNode {
   return (
     <>
       <PageHeader title={name} status={<DeviceStatus device={device} />}>
+        <ImportButton device={device} />
         <DriftPlanButtons device={device} />
         <CheckButton check={check} devices={[device]} />
       </PageHeader>

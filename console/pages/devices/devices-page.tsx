@@ -10,6 +10,7 @@ import { Search, StateSelect, matches, shownOf } from "../../components/search.t
 import { Name, Text, Time } from "../../components/text.tsx";
 import { useFilter } from "../../components/url-state.ts";
 import { useRole } from "../identity/session.ts";
+import { AddDeviceLink, NoDevices } from "./add/add-link.tsx";
 import { DeviceStatus, deviceStates, labelsText } from "./device-status.tsx";
 import { CheckButton, CheckFailures, DriftPlanButtons, useDriftCheck } from "./drift.tsx";
 
@@ -46,6 +47,7 @@ export function DevicesPage(): ReactNode {
         <Search label="Filter by name, label or address" value={search} onChange={setSearch} />
         <StateSelect states={STATES} value={state} onChange={setState} />
         <CheckButton check={check} devices={devices} />
+        {all.length > 0 && <AddDeviceLink />}
       </PageHeader>
       <CheckFailures check={check} />
       <Loaded query={query}>
@@ -55,7 +57,7 @@ export function DevicesPage(): ReactNode {
             key={`${state} ${search}`}
             rows={devices}
             keyOf={({ name }) => name}
-            empty={all.length > 0 ? "No device matches the filters." : "No devices. Add one with tenure device add."}
+            empty={all.length > 0 ? "No device matches the filters." : <NoDevices />}
             columns={{
               Device: ({ name }) => <Links to="devices" names={[name]} />,
               State: (device) => <DeviceStatus device={device} />,

@@ -1,10 +1,11 @@
-import { type ReactNode, useRef } from "react";
+import { type ReactNode, useState } from "react";
 import type { PlanActions, PlanDetail } from "../../../contract/api/plans/views.ts";
 import { useAction } from "../../api/queries.ts";
 import { api } from "../../api/request.ts";
 import { Failure } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
-import { Text } from "../../components/text.tsx";
+import { TextField } from "../../components/text-field.tsx";
+import { Sentence, Text } from "../../components/text.tsx";
 
 interface ExceptionProps {
   readonly plan: PlanDetail;
@@ -13,33 +14,68 @@ interface ExceptionProps {
 
 /** While a calendar is closed for the plan: the form for those who may grant an exception, and a hint for the others. */
 export function Exception({ plan, actions }: ExceptionProps): ReactNode {
-  const field = useRef<HTMLInputElement>(null);
-  const grant = useAction((reason: string) =>
-    api.call("POST /v1/plans/:plan/except", { params: { plan: plan.plan }, body: { reason } }),
-  );
   if (plan.exceptionHint === undefined || actions === undefined) return null;
   return (
     <Card title="Outside its window">
-      <div className="stack padded">
+      <div className="padded">
         {actions.except?.allowed === true ? (
-          <>
-            <p>An exception lets this plan pass its calendars for four hours. It replaces no approval.</p>
-            <label>
-              Reason, for the audit log
-              <input ref={field} type="text" />
-            </label>
-            <fieldset className="row" disabled={grant.isPending}>
-              <button type="button" onClick={() => grant.mutate(field.current?.value ?? "")}>
-                Grant an exception
-              </button>
-            </fieldset>
-            <Text>{grant.data?.notice}</Text>
-            <Failure error={grant.error} />
-          </>
+          <ExceptionForm plan={plan.plan} />
         ) : (
-          <Text>{plan.exceptionHint}</Text>
+          <ExceptionHint exceptionsBy={plan.exceptionsBy} />
         )}
       </div>
     </Card>
+  );
+}
+
+interface FormProps {
+  readonly plan: string;
+  readonly onGranted?: () => void;
+  readonly autoFocus?: boolean;
+}
+
+export function ExceptionForm({ plan, onGranted, autoFocus = false }: FormProps): ReactNode {
+  const [reason, setReason] = useState("");
+  const grant = useAction(async () => {
+    const granted = await api.call("POST /v1/plans/:plan/except", { params: { plan }, body: { reason } });
+    onGranted?.();
+    return granted;
+  });
+  return (
+    <form
+      className="stack short-form"
+      onSubmit={(event) => {
+        event.preventDefault();
+        grant.mutate(undefined);
+      }}
+    >
+      <TextField
+        label="Reason, for the audit log"
+        hint="For four hours, the change may pass its freezes and windows. If it is approved, it starts at once."
+        required
+        autoFocus={autoFocus}
+        value={reason}
+        onChange={setReason}
+      />
+      <div className="row">
+        <button type="submit" disabled={grant.isPending}>
+          Grant an exception
+        </button>
+        <Text>{grant.data?.notice}</Text>
+      </div>
+      <Failure error={grant.error} />
+    </form>
+  );
+}
+
+export function ExceptionHint({ exceptionsBy }: { readonly exceptionsBy: string | undefined }): ReactNode {
+  const hint =
+    exceptionsBy === undefined
+      ? 'Its calendar allows no exceptions. To allow them, add "exceptions: { role: admin }" to the calendar\'s file.'
+      : `In an emergency, ask ${exceptionsBy} to grant an exception on this page.`;
+  return (
+    <p className="hint">
+      <Sentence>{hint}</Sentence>
+    </p>
   );
 }
