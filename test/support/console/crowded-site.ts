@@ -1,4 +1,5 @@
 /** A real server with enough data to break a layout: 200 devices, long names and titles, a plan with many warnings. */
+import { tmpdir } from "node:os";
 import type { StartedSubmission } from "../../../contract/api/common.ts";
 import type { PlanSummary } from "../../../contract/api/plans/views.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
@@ -92,7 +93,9 @@ export const DOCUMENTS = [
 export async function startCrowdedSite(
   prepare?: (site: Site, approver: RawApi) => Promise<void>,
 ): Promise<CrowdedSite> {
-  const site = await startSite({ actor: AUTHOR, config: { approval: { author: "may-not-approve" } } });
+  // The console edits a service whose secret is in this file of the site's folder.
+  const auth = { secretRefs: [`file:${tmpdir()}/*/phrase`] };
+  const site = await startSite({ actor: AUTHOR, config: { approval: { author: "may-not-approve" }, auth } });
   try {
     const approver = rawApi({ dataFolder: site.folder, actor: APPROVER });
     const live = await site.imported(LIVE, { initialConfigXml: CONFIG });
