@@ -130,7 +130,7 @@ describe("a team with users", () => {
       code: 1,
       out: expect.stringMatching(/needs attention/u),
     });
-    expect((await as("author1", "device list e")).out).toContain("the last read failed");
+    expect((await as("author1", "device list e")).out).toMatch(/managed +unreachable +\d{4}-/u);
   });
 });
 

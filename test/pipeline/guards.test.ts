@@ -107,7 +107,7 @@ test("after a failed read a device is not in sync, until a check or an apply has
   for (const read of [() => site.drift(["down1"]), apply]) {
     device.setFaults([DOWN]);
     await site.drift(["down1"]);
-    expect(await tenure("status")).toMatch(/^down1 .*not known \(the last read failed\)/mu);
+    expect(await tenure("status")).toMatch(/^down1 +\w+ +unreachable/mu);
     device.setFaults([]);
     await read();
     expect(await tenure("status")).toMatch(/^down1 +\w+ +in sync/mu);

@@ -7,7 +7,7 @@ import { scopeLines } from "../../../plan/device/scope/scope-text.ts";
 import { freezeText } from "../../../plan/text/schedule-text.ts";
 import { counted, namesText } from "../../../plan/text/value-text.ts";
 import { table } from "../output/table.ts";
-import { conditionsText, hostKeyText, syncText } from "../output/value-text.ts";
+import { conditionsText, deviceStatusText, hostKeyText } from "../output/value-text.ts";
 import { formatLabels } from "../../../model/device-metadata.ts";
 import { linesText } from "../output/terminal-text.ts";
 import { missedText, readText } from "../output/running-text.ts";
@@ -48,7 +48,7 @@ export function deviceText(detail: DeviceDetail): string {
     ["test", testText(detail)],
     ["state", detail.state],
     ...(detail.freezes ?? []).map((each): Fact => ["freeze", freezeText(each)]),
-    ["sync", syncText(detail.sync)],
+    ["sync", deviceStatusText(detail)],
     ...runningFacts(detail),
     ["services", namesText(sortNaturally(detail.services, String), SHOWN_SERVICES) || "none"],
     ["open plans", detail.openPlans.join(", ") || "none"],

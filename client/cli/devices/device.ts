@@ -9,7 +9,7 @@ import type { Session } from "../session.ts";
 import { table } from "../output/table.ts";
 import { type CliRun, addCommand, argument, noWait } from "../command.ts";
 import { waitForRun } from "../wait.ts";
-import { syncText } from "../output/value-text.ts";
+import { deviceStatusText, timeText } from "../output/value-text.ts";
 import { type MetadataOptions, metadataOf, metadataOptions, metadataRemovalOptions } from "./metadata.ts";
 import { formatLabels } from "../../../model/device-metadata.ts";
 import { isSelector } from "../../../model/device-selector.ts";
@@ -104,7 +104,7 @@ export function addDevice(program: Command, cli: CliRun): void {
       const devices = await session.api.call("GET /v1/devices", { query: { selector: args[0] } });
       session.result(devices, () =>
         table(
-          ["name", "id", "address", "provider", "profile", "state", "sync", "labels"],
+          ["name", "id", "address", "provider", "profile", "state", "sync", "last contact", "labels"],
           sortNaturally(devices, ({ name }) => name).map((each) => [
             each.name,
             each.id,
@@ -112,7 +112,8 @@ export function addDevice(program: Command, cli: CliRun): void {
             each.provider,
             each.profile.name ?? "",
             each.state,
-            syncText(each.sync),
+            deviceStatusText(each),
+            each.lastContact === undefined ? "unknown" : timeText(each.lastContact),
             formatLabels(each.labels),
           ]),
           "no devices",

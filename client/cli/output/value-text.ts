@@ -1,6 +1,6 @@
 /** Formats single values for terminal output. */
 import type { ConditionLine } from "../../../contract/api/common.ts";
-import type { SyncState } from "../../../contract/api/devices/views.ts";
+import type { DeviceView, SyncState } from "../../../contract/api/devices/views.ts";
 import type { RevisionCause } from "../../../contract/activities/transaction.ts";
 import type { HostKeyPolicy } from "../../../contract/device-reference.ts";
 import type { Item } from "../../../model/item.ts";
@@ -67,6 +67,12 @@ function sourceText(cause: RevisionCause): string {
   }
 }
 
+/** Drift and a missing import are still true of a device that does not answer. */
+export function deviceStatusText({ sync, isUnreachable }: Pick<DeviceView, "sync" | "isUnreachable">): string {
+  if (isUnreachable !== true) return syncText(sync);
+  return sync.kind === "unchecked" ? "unreachable" : `unreachable, ${syncText(sync)}`;
+}
+
 export function syncText(sync: SyncState): string {
   switch (sync.kind) {
     case "not-imported":
@@ -82,7 +88,7 @@ export function syncText(sync: SyncState): string {
 
 /** A finding about an earlier revision is written in the past tense. */
 function uncheckedText({ desired, last, readFailed }: Extract<SyncState, { readonly kind: "unchecked" }>): string {
-  if (readFailed === true) return "not known (the last read failed)";
+  if (readFailed === true) return "not known since a read failed";
   if (last === undefined) return `not known for revision ${desired}`;
   const was = last.kind === "in-sync" ? "was in sync" : "had drift";
   return `not known for revision ${desired} (${was} at revision ${last.revision})`;

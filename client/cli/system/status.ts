@@ -6,7 +6,7 @@ import { ExitCode } from "../exit-code.ts";
 import { planTable } from "../plans/plan-text.ts";
 import { table } from "../output/table.ts";
 import { type CliRun, addCommand } from "../command.ts";
-import { syncText, timeText } from "../output/value-text.ts";
+import { deviceStatusText, timeText } from "../output/value-text.ts";
 import { visibleText } from "../../../model/visible-text.ts";
 import { outdatedText } from "../services/outdated-text.ts";
 import { overrideLines } from "../services/override-text.ts";
@@ -82,7 +82,7 @@ function statusText(status: StatusView): string {
     `tenure ${health.version}, process ${health.pid}, revision ${health.revision}\n${leader}data directory ${health.dataFolder}\nTemporal ${health.temporal.address}${ui}\n${zone}`,
     table(
       ["device", "state", "sync"],
-      sortNaturally(status.devices, ({ name }) => name).map((each) => [each.name, each.state, syncText(each.sync)]),
+      sortNaturally(status.devices, ({ name }) => name).map((each) => [each.name, each.state, deviceStatusText(each)]),
       "no devices",
     ),
     ...failedReadsText(status.devices),

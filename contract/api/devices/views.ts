@@ -143,6 +143,8 @@ export const deviceView = z
     sync: syncState,
     isReadOnly: z.boolean().optional().describe("The last `device add` or `device set` found no way to write."),
     readError: optionalText.describe("Why the last read failed. Absent if it succeeded."),
+    isUnreachable: z.boolean().optional().describe("It did not answer the last attempt to read it."),
+    lastContact: optionalText.describe("When its configuration was last read. Absent if that is not known."),
     attention: strings
       .optional()
       .describe("`Quarantined`, `NotSaved` or `SecretUnconfirmed`, while the device has that condition."),

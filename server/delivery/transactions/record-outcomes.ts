@@ -9,6 +9,7 @@ import { recordReach } from "../../inventory/devices/reach.ts";
 import { inGroups } from "../../base/in-groups.ts";
 import { recordTestResult } from "../plans/planning/cli-refusals.ts";
 import { FailureType } from "../../../contract/failure.ts";
+import { deviceOf } from "../../../plan/review/reason.ts";
 import { suspensionOf } from "../../inventory/credentials/suspended-credentials.ts";
 
 export interface PlanEnd {
@@ -64,10 +65,12 @@ async function recordFailedContact(
 ): Promise<void> {
   const device = await context.store.device(id);
   const suspension = device && suspensionOf(context.credentials, device);
+  // The other devices of an aborted transaction repeat the reason of the one that failed.
+  const isSilent = reason?.code === "unreachable" && deviceOf(reason) === device?.name;
   if (suspension !== undefined)
     await recordReach(context, id, { code: FailureType.authenticationFailed, message: suspension });
   // Without a transaction, the outcome only repeats what planning found.
-  else if (transaction !== undefined && reason?.code === "unreachable")
+  else if (transaction !== undefined && isSilent)
     await recordReach(context, id, { code: FailureType.unreachable, message });
 }
 

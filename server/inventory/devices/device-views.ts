@@ -5,7 +5,7 @@ import type { ConditionView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { grouped } from "../../../model/grouped.ts";
 import { SECRET_UNCONFIRMED } from "./behaviour/unconfirmed-secrets.ts";
-import { failedReads } from "./reach.ts";
+import { contactOf, failedReads } from "./reach.ts";
 import { unrecordedChecks } from "../disk/skipped-checks.ts";
 
 export const IN_SYNC = "InSync";
@@ -32,9 +32,13 @@ export async function deviceViews(store: GraphStore, devices: readonly DeviceRec
     ({ subject }) => (subject.kind === "device" ? subject.id : ""),
   );
   const failed = failedReads(all);
+  const reach = grouped(
+    all.filter(({ type }) => type === "Reachable"),
+    ({ subject }) => (subject.kind === "device" ? subject.id : ""),
+  );
   return devices.map((device) => ({
     ...viewOf(device, syncState(newest.get(device.id), conditions.get(device.id), failed.has(device.id))),
-    readError: failed.get(device.id),
+    ...contactOf(store, device.id, reach.get(device.id)?.[0]),
     attention: attention.get(device.id)?.map(({ type }) => type),
   }));
 }

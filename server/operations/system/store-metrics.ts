@@ -77,6 +77,16 @@ export function addStoreMetrics(metrics: Registry, context: CacheContext): void 
     });
   }
   new Gauge({
+    name: "tenure_devices_unreachable",
+    help: "Devices that did not answer the last attempt to read them.",
+    registers: [metrics],
+    async collect() {
+      const devices = store.graph.isAvailable() ? await deviceViews(store, await store.devices()) : undefined;
+      if (devices === undefined) this.remove();
+      else this.set(devices.filter(({ isUnreachable }) => isUnreachable).length);
+    },
+  });
+  new Gauge({
     name: "tenure_plans",
     help: "Plans by state.",
     labelNames: ["state"],
