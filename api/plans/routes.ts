@@ -6,6 +6,7 @@ import { findPlan, watchPlan } from "../../server/delivery/plans/find-plan.ts";
 import { refreshPlan } from "../../server/delivery/plans/follow-ups/refresh-plan.ts";
 import { retryPlan } from "../../server/delivery/plans/follow-ups/retry-plan.ts";
 import { revertPlan } from "../../server/delivery/plans/follow-ups/revert-plan.ts";
+import { changeTimeline } from "../../server/delivery/plans/lifecycle/timeline.ts";
 import { countPlans, listPlans } from "../../server/delivery/plans/list-plans.ts";
 import { planDetail, prepareLargePlans } from "../../server/delivery/plans/plan-detail.ts";
 import { progressOf } from "../../server/delivery/plans/plan-progress.ts";
@@ -44,6 +45,9 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext, ci:
     const actions = await planActions(context, view, { caller: callerOf(request), actor, ...source(request) });
     return { ...actions, needsWindow: await whyNeedsWindow(context, await ci.jobs(), view) };
   });
+  route(app, "GET /v1/plans/:plan/timeline", async ({ params }) =>
+    changeTimeline(context, await findPlan(store, params.plan)),
+  );
   route(app, "GET /v1/plans/:plan/progress", async ({ params, query }) =>
     progressOf(context, await watchPlan(context, params.plan, query)),
   );

@@ -17,6 +17,7 @@ import { route } from "../http/route.ts";
 import { addMonitoringRoutes } from "./monitoring-routes.ts";
 import { temporalAlerts } from "../../server/delivery/plans/temporal-outage.ts";
 import type { OriginService } from "../../server/integrations/origins/origin-service.ts";
+import { notInGit } from "../../server/integrations/origins/not-in-git.ts";
 import { addOriginMetrics } from "../../server/integrations/origins/origin-metrics.ts";
 import { cliInstaller } from "../../server/operations/system/cli-installer.ts";
 import type { CacheKind } from "../../server/base/caches.ts";
@@ -69,6 +70,7 @@ export function addSystemRoutes(
     )),
     upkeep: upkeep(),
   }));
+  route(app, "GET /v1/not-in-git", async () => notInGit(context, await origins.statuses()));
   route(app, "POST /v1/store/accept-loss", ({ actor, body }) => losses.accept(actor, body.comment));
   route(app, "POST /v1/store/accept-clock", async () => ({ time: (await context.store.clock.accept()).toISOString() }));
   route(app, "POST /v1/policy/reload", ({ actor }) => reloadPolicy(context, actor));

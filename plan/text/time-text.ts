@@ -20,6 +20,13 @@ export function appointmentText(time: number, zone: string): string {
   return `${weekday} ${day} ${month} ${year} ${hour}:${minute} ${zoneName(time, zone)}`;
 }
 
+/** For a button: `Sat 22:00 CET` within the next six days, where a weekday names only one date. */
+export function upcomingText(time: number, zone: string, now: number): string {
+  if (time < now || time - now >= 6 * 86_400_000) return appointmentText(time, zone);
+  const { weekday, hour, minute } = partsOf(time, zone, "named");
+  return `${weekday} ${hour}:${minute} ${zoneName(time, zone)}`;
+}
+
 /** `from Sat 11 Jan 2031 22:00 CET until Sun 12 Jan 2031 02:00 CET`. */
 export function spanText(
   { from, until }: { readonly from?: number | undefined; readonly until?: number | undefined },

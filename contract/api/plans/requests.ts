@@ -9,6 +9,7 @@ export const planFilter = z.object({
     .enum(["open", "unfinished", ...Object.values(PlanState)])
     .optional()
     .describe("`unfinished`: the current plan of each change that is neither applied nor cancelled."),
+  per: z.enum(["plan", "change"]).optional().describe("`change`: only the current plan of each change."),
   author: z.string().optional(),
   device: z.string().min(1).optional().describe("A name or selector."),
   service: z.string().optional(),

@@ -17,6 +17,7 @@ import {
   revertRequest,
   reviewQuery,
 } from "./requests.ts";
+import { changeEvent } from "./timeline.ts";
 import {
   decisionReply,
   deviceRequests,
@@ -55,6 +56,11 @@ export const planRoutes = {
     role: "viewer",
     summary: "Get what the caller can do with a plan, and the reasons for what it cannot",
     reply: planActions,
+  },
+  "GET /v1/plans/:plan/timeline": {
+    role: "viewer",
+    summary: "List the events of a plan's change, through all its plans and runs",
+    reply: z.array(changeEvent),
   },
   "GET /v1/plans/:plan/progress": {
     role: "viewer",

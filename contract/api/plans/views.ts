@@ -52,6 +52,11 @@ export const planSummary = z
     reasons: reasonList.describe("`reason` as data."),
     revision: z.int().optional(),
     waitsFor: text.describe("The missing approvals, the start of a held plan, or Temporal during an outage."),
+    plannedWindow: z
+      .object({ at: text, until: text })
+      .optional()
+      .describe("The window that its approvers or its author chose. For a held plan, as its calendars narrow it."),
+    startsManually: z.boolean().optional().describe("An approver has held it until somebody applies it."),
   })
   .meta({ id: "PlanSummary" });
 export type PlanSummary = Output<typeof planSummary>;

@@ -91,6 +91,14 @@ export const originStatus = z
   .meta({ id: "OriginStatus" });
 export type OriginStatus = Output<typeof originStatus>;
 
+export const devicesNotInGit = z
+  .object({
+    devices: strings.describe("Their desired configuration has changes that the files of an origin lack."),
+    isComplete: z.boolean().describe("False if something is unknown about an origin."),
+  })
+  .meta({ id: "DevicesNotInGit" });
+export type DevicesNotInGit = Output<typeof devicesNotInGit>;
+
 /** Names and counts only: it is sent to webhooks. */
 export const originSummary = z.object({
   state: z.enum(ORIGIN_STATES),

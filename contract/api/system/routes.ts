@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { selectorQuery } from "../devices/requests.ts";
 import type { RouteTable } from "../route.ts";
+import { devicesNotInGit } from "./origins.ts";
 import { acceptedLoss, healthView, policyAcceptance, policyReload, readiness, statusView } from "./views.ts";
 import { webhookView } from "./webhooks.ts";
 
@@ -29,6 +30,11 @@ export const systemRoutes = {
         ),
     }),
     reply: statusView,
+  },
+  "GET /v1/not-in-git": {
+    role: "viewer",
+    summary: "List the devices with changes that Git lacks",
+    reply: devicesNotInGit,
   },
   "POST /v1/store/accept-loss": {
     role: "admin",

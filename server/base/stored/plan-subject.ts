@@ -23,6 +23,7 @@ export interface PlanSubject {
   readonly requestedBy?: string | undefined;
   readonly devices: readonly string[];
   readonly services: readonly string[];
+  readonly window?: PlanHeader["window"];
 }
 
 const SUBJECTS: CacheKind<PlanSubject> = {
@@ -66,6 +67,7 @@ async function readSubject(context: CacheContext, plan: PlanRecord): Promise<Pla
     requestedBy: await requesterOf(store, plan),
     devices: [...new Set(devices)].sort(compareNames),
     services: [...new Set(services.map(({ service }) => service))],
+    window: header.window,
   };
 }
 

@@ -27,15 +27,29 @@ interface Criterion {
 
 /** Oldest first. */
 export async function listPlans(context: RequestContext, filter: PlanFilter): Promise<readonly PlanSummary[]> {
-  const { state, limit = Infinity } = filter;
+  const { state, per, limit = Infinity } = filter;
   const criteria = await criteriaOf(context, filter);
   const read = changeReader(context);
   const lines = (views: readonly PlanView[]): Promise<readonly PlanSummary[]> =>
     inGroups(inCreationOrder(views).slice(-limit), (view) => planLine(context, view, read));
   if (state === "unfinished") return lines(await unfinishedMatches(context, read, criteria));
   const classes: readonly ListedClass[] = state === "open" ? OPEN_PLAN_STATES : [state ?? "all"];
-  const found = await Promise.all(classes.map((among) => newestMatches(context, among, criteria, limit)));
+  const isWanted = async (view: PlanView): Promise<boolean> =>
+    (per !== "change" || (await standsForChange(view, read))) && meetsAll(context, view, criteria);
+  const search = { first: criteria[0], isWanted, limit };
+  const isPlain = criteria.length === 0 && per !== "change";
+  const index = await context.store.planIndex();
+  const found = await Promise.all(
+    classes.map(async (among) =>
+      isPlain ? index.classes.newest(among, limit) : newestMatches(context, among, search),
+    ),
+  );
   return lines(found.flat());
+}
+
+async function standsForChange(view: PlanView, read: ChangeReader): Promise<boolean> {
+  const { plan, step, lateDevice } = view.plan;
+  return step === undefined && lateDevice === undefined && currentPlan((await read(view)).change).id === plan;
 }
 
 async function unfinishedMatches(
@@ -72,19 +86,26 @@ async function criteriaOf(
   return criteria;
 }
 
+interface Search {
+  /** It narrows the candidates. */
+  readonly first: Criterion | undefined;
+  readonly isWanted: (view: PlanView) => Promise<boolean>;
+  readonly limit: number;
+}
+
 async function newestMatches(
   context: RequestContext,
   among: ListedClass,
-  criteria: readonly Criterion[],
-  limit: number,
+  { first, isWanted, limit }: Search,
 ): Promise<readonly PlanView[]> {
-  const [first] = criteria;
-  if (first === undefined) return (await context.store.planIndex()).classes.newest(among, limit);
-  const search = { among, grouping: first.grouping, isWanted: (key: string) => first.keys.has(key) };
+  const candidates =
+    first === undefined
+      ? (await context.store.planIndex()).classes.newestFirst(among)
+      : candidatePlans(context, { among, grouping: first.grouping, isWanted: (key) => first.keys.has(key) });
   const found: PlanView[] = [];
-  for await (const view of candidatePlans(context, search)) {
+  for await (const view of candidates) {
     if (among !== "all" && view.state !== among) continue;
-    if (await meetsAll(context, view, criteria)) found.push(view);
+    if (await isWanted(view)) found.push(view);
     if (found.length === limit) break;
   }
   return found;

@@ -4,6 +4,7 @@ import type { ApprovalView, OutcomeView, PlanView } from "../../../graph/reads.t
 import { givenApprovals, approverNames } from "../../../graph/reads/plan-reads.ts";
 import { type Needs, describeProgress } from "../../../plan/approval/approvals.ts";
 import type { GraphStore } from "../../../graph/store.ts";
+import { plannedStart } from "../calendars/planned-start.ts";
 import { heldFor } from "../calendars/schedule-views.ts";
 import { notChecked } from "./known-blockers.ts";
 import { planSubject } from "../../base/stored/plan-subject.ts";
@@ -19,7 +20,7 @@ import { UNGUARDED_WRITE } from "../../../plan/text/device-limits.ts";
 export async function planSummary(context: GoalContext, view: PlanView): Promise<PlanSummary> {
   const { store } = context;
   const { plan, state, opened, latest } = view;
-  const { devices, commit, ...subject } = await planSubject(context, plan);
+  const { devices, commit, window, ...subject } = await planSubject(context, plan);
   return {
     plan: plan.plan,
     ...subject,
@@ -44,6 +45,7 @@ export async function planSummary(context: GoalContext, view: PlanView): Promise
     ...(await presentReasons(store, view)),
     revision: latest.revision,
     waitsFor: await waitsFor(context, view),
+    ...(await plannedStart(store, view, window)),
   };
 }
 
