@@ -13,7 +13,7 @@ import { DefinitionPage } from "./pages/services/definition-page.tsx";
 import { DefinitionsPage } from "./pages/services/definitions-page.tsx";
 import { OverviewPage } from "./pages/system/overview-page.tsx";
 import { DevicePage } from "./pages/devices/device-page.tsx";
-import { PlanPage } from "./pages/plans/plan-page.tsx";
+import { ChangePage } from "./pages/plans/change-page.tsx";
 import { InboxPage, PlansPage } from "./pages/plans/plans-page.tsx";
 import { SubmissionPage } from "./pages/changes/submission-page.tsx";
 import { RevisionDiffPage } from "./pages/history/diff-page.tsx";
@@ -38,7 +38,8 @@ export function Pages(): ReactNode {
         <Route index element={<OverviewPage />} />
         <Route path="inbox" element={<InboxPage />} />
         <Route path="plans" element={<PlansPage />} />
-        <Route path="plans/:name" element={<PlanPage />} />
+        <Route path="plans/:name" element={<ChangePage />} />
+        <Route path="plans/:name/plan" element={<ChangePage isOnePlan />} />
         <Route path="submissions/:name" element={<SubmissionPage />} />
         <Route path="devices" element={<DevicesPage />} />
         <Route path="devices/:name" element={<DevicePage />} />

@@ -27,6 +27,9 @@ const TONES = {
     "changed",
     "not-pulled",
     "no-job",
+    "out-of-date",
+    "partly-applied",
+    "not-in-git",
   ],
   bad: [
     "needs-attention",
@@ -37,12 +40,18 @@ const TONES = {
     "not-applied",
     "compensation-refused",
     "quarantined",
+    "unreachable",
+    "read-failed",
   ],
 };
 
 export function Badge({ state }: { readonly state: string }): ReactNode {
   const [tone = ""] = Object.entries(TONES).find(([, states]) => states.includes(state)) ?? [];
-  return <span className={`badge ${tone}`}>{state.replaceAll("-", " ")}</span>;
+  return <span className={`badge ${tone}`}>{stateWords(state)}</span>;
+}
+
+export function stateWords(state: string): string {
+  return state.replaceAll("-", " ").replace(/\bgit\b/u, "Git");
 }
 
 interface NoticeProps {

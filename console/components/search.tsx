@@ -1,5 +1,6 @@
 import { type ReactNode, useEffect, useRef } from "react";
 import { counted } from "../../plan/text/value-text.ts";
+import { stateWords } from "./feedback.tsx";
 import { Options } from "./filter-form.tsx";
 
 interface SearchProps {
@@ -35,7 +36,7 @@ interface StateSelectProps {
 }
 
 export function StateSelect({ label = "State", states, value, onChange }: StateSelectProps): ReactNode {
-  const options = Object.fromEntries(states.map((state) => [state, state.replaceAll("-", " ")]));
+  const options = Object.fromEntries(states.map((state) => [state, stateWords(state)]));
   return (
     <select
       aria-label={label}

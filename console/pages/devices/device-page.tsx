@@ -10,7 +10,7 @@ import { Card, PageHeader } from "../../components/page-header.tsx";
 import { useFilter } from "../../components/url-state.ts";
 import { MissedNotice } from "../running/recorded.tsx";
 import { RecordedDrift } from "../running/recorded-drift.tsx";
-import { DeviceStatus, labelsText } from "./device-status.tsx";
+import { DeviceStatus, LastContact, labelsText } from "./device-status.tsx";
 import { ViewContent, ViewTabs, useView } from "./device-views.tsx";
 import { Differences } from "./differences.tsx";
 import { CheckButton, CheckFailures, DriftPlanButtons, useDriftCheck } from "./drift.tsx";
@@ -56,6 +56,7 @@ function Device({ device }: { readonly device: DeviceDetail }): ReactNode {
           <Card title="Details">
             <Facts
               facts={{
+                "Last contact": <LastContact device={device} />,
                 Model: running?.model ?? "unknown",
                 "Software release": running?.release ?? "unknown",
                 Address: device.address,

@@ -3,28 +3,48 @@ import type { DeviceView } from "../../../contract/api/devices/views.ts";
 import { compareNames } from "../../../plan/review/device-ranges.ts";
 import { POLL, useRoute } from "../../api/queries.ts";
 import { DataTable } from "../../components/data-table.tsx";
-import { Loaded } from "../../components/feedback.tsx";
+import { Badge, Loaded } from "../../components/feedback.tsx";
 import { Links } from "../../components/links.tsx";
 import { PageHeader } from "../../components/page-header.tsx";
 import { Search, StateSelect, matches, shownOf } from "../../components/search.tsx";
-import { Name, Text, Time } from "../../components/text.tsx";
+import { Name, Text } from "../../components/text.tsx";
 import { useFilter } from "../../components/url-state.ts";
 import { useRole } from "../identity/session.ts";
 import { AddDeviceLink, NoDevices } from "./add/add-link.tsx";
-import { DeviceStatus, deviceStates, labelsText } from "./device-status.tsx";
+import {
+  DeviceStatus,
+  GitNotice,
+  LastContact,
+  NOT_IN_GIT,
+  deviceStates,
+  labelsText,
+  useNotInGit,
+} from "./device-status.tsx";
 import { CheckButton, CheckFailures, DriftPlanButtons, useDriftCheck } from "./drift.tsx";
 
-const STATES = ["quarantined", "drift", "not-saved", "unchecked", "not-imported", "paused", "in-sync"];
+const STATES = [
+  "unreachable",
+  "drift",
+  NOT_IN_GIT,
+  "quarantined",
+  "read-failed",
+  "not-saved",
+  "unchecked",
+  "not-imported",
+  "paused",
+  "in-sync",
+];
 
 const SORTED_BY = {
   Device: ({ name }: DeviceView): string => name,
   State: (device: DeviceView): string => deviceStates(device).join(),
+  "Last contact": ({ lastContact = "" }: DeviceView): string => lastContact,
   Address: ({ address }: DeviceView): string => address,
   Labels: labelsText,
 };
 
 const urgency = (device: DeviceView): number =>
-  device.attention === undefined ? Number(device.sync.kind === "drift") : 2;
+  (device.attention ?? device.readError) === undefined ? Number(device.sync.kind === "drift") : 2;
 
 export function DevicesPage(): ReactNode {
   const [search, setSearch] = useFilter("q");
@@ -32,8 +52,12 @@ export function DevicesPage(): ReactNode {
   const query = useRoute("GET /v1/devices", {}, POLL);
   const check = useDriftCheck();
   const all = query.data ?? [];
+  const git = useNotInGit();
+  const notInGit = new Set(git.data?.devices);
   const devices = all
-    .filter((each) => state === "" || deviceStates(each).includes(state))
+    .filter(
+      (each) => state === "" || (state === NOT_IN_GIT ? notInGit.has(each.name) : deviceStates(each).includes(state)),
+    )
     .filter((each) =>
       matches(search, [each.name, each.address, each.provider, ...deviceStates(each), labelsText(each)]),
     )
@@ -50,6 +74,7 @@ export function DevicesPage(): ReactNode {
         {all.length > 0 && <AddDeviceLink />}
       </PageHeader>
       <CheckFailures check={check} />
+      {state === NOT_IN_GIT && <GitNotice git={git} />}
       <Loaded query={query}>
         {() => (
           <DataTable
@@ -60,8 +85,13 @@ export function DevicesPage(): ReactNode {
             empty={all.length > 0 ? "No device matches the filters." : <NoDevices />}
             columns={{
               Device: ({ name }) => <Links to="devices" names={[name]} />,
-              State: (device) => <DeviceStatus device={device} />,
-              Since: ({ sync }) => "since" in sync && <Time at={sync.since} />,
+              State: (device) => (
+                <>
+                  <DeviceStatus device={device} />
+                  {notInGit.has(device.name) && <Badge state={NOT_IN_GIT} />}
+                </>
+              ),
+              "Last contact": (device) => <LastContact device={device} />,
               Address: ({ provider, address }) => (
                 <>
                   <Name>{address}</Name> <span className="muted">{provider}</span>

@@ -1,76 +1,78 @@
-import type { ReactNode } from "react";
+/** The timeline of a change: who asked, who approved, what ran and how it ended. */
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { type ReactNode, useState } from "react";
+import type { ChangeEvent } from "../../../contract/api/plans/timeline.ts";
 import type { PlanDetail } from "../../../contract/api/plans/views.ts";
-import { Facts } from "../../components/facts.tsx";
-import { Links, RevisionLink } from "../../components/links.tsx";
+import { sourceText } from "../../../contract/decision-source.ts";
+import { PRUNED_RUNS, lacksEarlierRuns } from "../../../plan/text/run-text.ts";
+import { counted } from "../../../plan/text/value-text.ts";
+import { api } from "../../api/request.ts";
+import { Loaded } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
-import { Name, Text, Time } from "../../components/text.tsx";
-import { type DecisionSource, sourceText } from "../../../contract/decision-source.ts";
-import { Commit } from "../../components/commit-link.tsx";
-import { shownTitle } from "../../../contract/attribution.ts";
-import { slotLines } from "../../../plan/text/schedule-text.ts";
+import { Sentence, Text, Time } from "../../components/text.tsx";
+import { PlanLink } from "./change-status.tsx";
+import { eventText, eventTone } from "./event-text.ts";
+
+const NEWEST = 30;
 
 export function Activity({ plan }: { readonly plan: PlanDetail }): ReactNode {
-  const { follows, revision, window, rejection } = plan;
+  const [isWhole, setWhole] = useState(false);
+  const timeline = useQuery({
+    queryKey: ["timeline", plan.plan, plan.since, plan.change?.status],
+    queryFn: () => api.call("GET /v1/plans/:plan/timeline", { params: { plan: plan.plan } }),
+    placeholderData: keepPreviousData,
+    refetchInterval: 5000,
+  });
+  const hidden = isWhole ? 0 : Math.max(0, (timeline.data?.length ?? 0) - NEWEST);
+  const showAll = hidden > 0 && (
+    <button type="button" onClick={() => setWhole(true)}>
+      Show {counted(hidden, "earlier event")}
+    </button>
+  );
   return (
-    <Card title="Activity">
-      <Facts
-        facts={{
-          Summary: shownTitle(plan) === plan.title ? undefined : plan.title,
-          Source: plan.commit && <Commit commit={plan.commit} />,
-          "Commit authors": plan.commitAuthors?.length ? plan.commitAuthors.join(", ") : undefined,
-          "Waiting for": plan.waitsFor,
-          "Not before": window?.at === undefined ? undefined : <Time at={window.at} />,
-          "Not after": window?.until === undefined ? undefined : <Time at={window.until} />,
-          Windows: plan.schedule && <Lines lines={plan.schedule.flatMap(slotLines)} />,
-          Exceptions: plan.exceptions && (
-            <Lines lines={plan.exceptions.map(({ calendar, message }) => `calendar ${calendar}, ${message}`)} />
-          ),
-          Follows: follows === undefined ? undefined : <Links to="plans" names={[follows]} />,
-          Result: revision === undefined ? undefined : <RevisionLink revision={revision} />,
-          Updated: <Time at={plan.since} />,
-        }}
-      />
-      <ol className="events">
-        {plan.approvals.map(({ kind, actor, what, message, time, teamsOnly, carriedFrom, ...source }, index) => (
-          <li key={index}>
-            <strong>
-              <Name>{actor}</Name>
-            </strong>{" "}
-            {kind === "approval" ? "approved" : `could not ${what}`}{" "}
-            {carriedFrom !== undefined && `(carried over from plan ${carriedFrom}) `}
-            {teamsOnly !== undefined && `for team ${teamsOnly.join(", ")} only `}
-            <Time at={time} />
-            <Source of={source} />
-            {message !== undefined && (
-              <blockquote>
-                <Text>{message}</Text>
-              </blockquote>
-            )}
-          </li>
-        ))}
-        {rejection !== undefined && (
-          <li>
-            <strong>
-              <Text>{rejection.actor}</Text>
-            </strong>{" "}
-            rejected <Time at={rejection.time} />
-            <Source of={rejection} />
-          </li>
+    <Card title="Activity" tools={showAll}>
+      {lacksEarlierRuns(plan.change?.runs ?? []) && <p className="padded muted">{PRUNED_RUNS}</p>}
+      <Loaded query={timeline}>
+        {(events) => (
+          <ol className="timeline">
+            {events.slice(hidden).map((event, index) => (
+              <Event key={index} event={event} shown={plan} />
+            ))}
+          </ol>
         )}
-      </ol>
+      </Loaded>
     </Card>
   );
 }
 
-function Lines({ lines }: { readonly lines: readonly string[] }): ReactNode {
-  return lines.map((line, index) => (
-    <div key={index}>
-      <Text>{line}</Text>
-    </div>
-  ));
-}
-
-function Source({ of }: { readonly of: DecisionSource }): ReactNode {
-  const text = sourceText(of);
-  return text !== undefined && <Text>{` with ${text}`}</Text>;
+function Event({ event, shown }: { readonly event: ChangeEvent; readonly shown: PlanDetail }): ReactNode {
+  const { kind, time, plan, message, workflowUrl } = event;
+  const opensPlan = (kind === "requested" || kind === "planned") && plan !== shown.plan;
+  const source = sourceText(event);
+  return (
+    <li data-tone={eventTone(event)}>
+      <strong>
+        <Sentence>{eventText(event, shown.isProcedure === true)}</Sentence>
+      </strong>
+      <div className="hint">
+        <Time at={time} /> {opensPlan && <PlanLink plan={plan} />}
+        {workflowUrl !== undefined && (
+          <a className="ident" href={workflowUrl} target="_blank" rel="noreferrer">
+            Steps and attempts
+          </a>
+        )}
+      </div>
+      {message !== undefined && (
+        <blockquote>
+          <Sentence>{message}</Sentence>
+        </blockquote>
+      )}
+      {source !== undefined && (
+        <details className="hint">
+          <summary>Signed in with</summary>
+          <Text>{source}</Text>
+        </details>
+      )}
+    </li>
+  );
 }

@@ -1,22 +1,32 @@
 import type { ReactNode } from "react";
+import { Link } from "react-router";
 import type { PlanSummary } from "../../../contract/api/plans/views.ts";
+import { url } from "../../api/request.ts";
+import { teamZone } from "../../api/time-zone.ts";
 import { Badge } from "../../components/feedback.tsx";
-import { shownState } from "./plan-labels.ts";
+import { Name, Sentence } from "../../components/text.tsx";
+import { type Clock, shownState, stateLabel, statusSentence } from "./plan-labels.ts";
 
-/** Each change counts once, by the plan that stands for it now. */
-export function hasStatus({ plan, change }: PlanSummary, status: string): boolean {
-  return change?.plan === plan && change.status === status;
+export function teamClock(): Clock {
+  return { now: Date.now(), zone: teamZone() };
 }
 
-/** The status of the plan's change. An earlier plan or a step also shows its own state, which may be another. */
+export function isCurrent({ plan, change }: PlanSummary): boolean {
+  return (change?.plan ?? plan) === plan;
+}
+
+/** The status of the change and its sentence. Another plan than the current one has only its own state. */
 export function ChangeStatus({ plan }: { readonly plan: PlanSummary }): ReactNode {
-  const { change } = plan;
-  const state = shownState(plan);
-  const showsState = change !== undefined && (change.plan !== plan.plan || state === "stale");
+  if (plan.change === undefined || !isCurrent(plan)) return <Badge state={stateLabel(shownState(plan))} />;
+  const sentence = statusSentence(plan, teamClock());
   return (
-    <>
-      <Badge state={change?.status ?? state} />
-      {showsState && <span className="muted"> this plan: {state}</span>}
-    </>
+    <span className="change-status">
+      <Badge state={plan.change.status} /> {sentence !== undefined && <Sentence>{sentence}</Sentence>}
+    </span>
   );
+}
+
+/** Opens this very plan. `Links` opens its change as it stands now. */
+export function PlanLink({ plan, children }: { readonly plan: string; readonly children?: ReactNode }): ReactNode {
+  return <Link to={url`/plans/${plan}/plan`}>{children ?? <Name>{plan}</Name>}</Link>;
 }

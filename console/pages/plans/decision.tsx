@@ -1,28 +1,35 @@
+/** The totals, the window and the buttons. They follow the changes and the risks. */
 import { type ReactNode, useRef, useState } from "react";
 import type { PlanAction, PlanActions, PlanDetail, PlanReviewPage } from "../../../contract/api/plans/views.ts";
-import { counted } from "../../../plan/text/value-text.ts";
+import { isPersonalRefusal } from "../../../plan/approval/personal-refusals.ts";
+import { requestedText } from "../../../plan/approval/requested-window.ts";
+import { splitCautions } from "../../../plan/text/device-limits.ts";
+import { slotLines } from "../../../plan/text/schedule-text.ts";
+import { spanText } from "../../../plan/text/time-text.ts";
+import { namesText, oneOfText } from "../../../plan/text/value-text.ts";
 import { useAction } from "../../api/queries.ts";
 import { api } from "../../api/request.ts";
+import { teamZone } from "../../api/time-zone.ts";
 import { Failure, Lines } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
 import { Text } from "../../components/text.tsx";
-import { Warnings } from "./warnings.tsx";
-import { splitCautions } from "../../../plan/text/device-limits.ts";
-import { asOffered } from "./plan-labels.ts";
-import { requestedText } from "../../../plan/approval/requested-window.ts";
-import { appointmentText } from "../../../plan/text/time-text.ts";
-import { teamZone } from "../../api/time-zone.ts";
+import { useRole } from "../identity/session.ts";
+import { teamClock } from "./change-status.tsx";
 import { MoveWindow } from "./move-window.tsx";
+import { PlanButtons } from "./plan-actions.tsx";
+import { approveLabel, asOffered, statedStart } from "./plan-labels.ts";
 import { type TypedWindow, WindowFields } from "./window-fields.tsx";
 
 interface DecisionProps {
   readonly plan: PlanDetail;
   readonly review: PlanReviewPage;
   readonly actions: PlanActions | undefined;
+  /** It took the place of another plan while the page was open. */
+  readonly isNew: boolean;
 }
 
-/** Totals and warnings beside the buttons. An approval carries the digest that came with the displayed changes. */
-export function Decision({ plan, review, actions }: DecisionProps): ReactNode {
+/** An approval carries the digest that came with the displayed changes. */
+export function Decision({ plan, review, actions, isNew }: DecisionProps): ReactNode {
   const params = { plan: plan.plan };
   const decide = useAction(({ action, comment, hold, window }: Choice) => {
     if (action === "approve")
@@ -30,31 +37,24 @@ export function Decision({ plan, review, actions }: DecisionProps): ReactNode {
         params,
         body: { comment, hold, ...window, change: true, digest: review.digest },
       });
-    if (comment === undefined) throw new Error("Add a comment to reject the plan.");
+    if (comment === undefined) throw new Error("Add a comment to reject the change.");
     return api.call("POST /v1/plans/:plan/reject", { params, body: { comment } });
   });
   const isUndecided = plan.state === "waiting" || plan.state === "held";
-  const cautions = splitCautions(plan);
   const approve = actions && asOffered(actions.approveChange ?? actions.approve);
-  const hasWindow = (plan.requestedWindow ?? plan.window?.at) !== undefined;
+  const hasWindow = statedStart(plan) !== undefined || plan.requestedWindow !== undefined;
   const failure = <Failure error={decide.error} />;
   return (
     <Card title="Review">
       <div className="stack padded">
         <strong>{review.summary}</strong>
-        {plan.requestedWindow !== undefined && <p>Window: {requestedText(plan.requestedWindow, teamZone())}</p>}
-        <Warnings review={review} cautions={cautions.warnings} />
-        <Lines lines={[...review.terms, ...cautions.terms]} />
-        <div>
-          <div className="muted">Plan digest</div>
-          <code className="digest">{review.digest}</code>
-        </div>
-        {isUndecided && approve !== undefined && <WhyNot plan={plan} approve={approve} />}
-        {actions !== undefined && <Advice actions={actions} />}
+        <Lines lines={[...timeLines(plan), ...review.terms, ...splitCautions(plan).terms, ...gitLines(plan)]} />
+        {plan.state === "waiting" && approve !== undefined && <WhyNot plan={plan} approve={approve} />}
+        {actions?.needsWindow !== undefined && <Text>{`It needs a new window, because ${actions.needsWindow}.`}</Text>}
         {isUndecided && hasWindow && actions?.refresh.allowed === true && <MoveWindow plan={plan} />}
+        {plan.state === "held" && <PlanButtons plan={plan} actions={actions} place="review" />}
         {approve !== undefined && actions?.reject.allowed === true ? (
-          <DecisionForm plan={plan} approve={approve} busy={decide.isPending} onChoose={decide.mutate}>
-            <Reminder plan={plan} review={review} />
+          <DecisionForm plan={plan} approve={approve} isNew={isNew} busy={decide.isPending} onChoose={decide.mutate}>
             {failure}
           </DecisionForm>
         ) : (
@@ -65,42 +65,35 @@ export function Decision({ plan, review, actions }: DecisionProps): ReactNode {
   );
 }
 
+function timeLines({ window, requestedWindow, schedule = [] }: PlanDetail): readonly string[] {
+  const until = window?.until === undefined ? undefined : Date.parse(window.until);
+  const requested = requestedWindow && requestedText(requestedWindow, teamZone());
+  const stated = window?.at === undefined ? requested : spanText({ from: Date.parse(window.at), until }, teamZone());
+  return [...(stated === undefined ? [] : [`Window: ${stated}`]), ...schedule.flatMap(slotLines)];
+}
+
+function gitLines({ leavesBehind = [] }: PlanDetail): readonly string[] {
+  if (leavesBehind.length === 0) return [];
+  return [`Not in Git: the files of ${namesText(leavesBehind)} lack this change until somebody pulls it.`];
+}
+
 const REASONS: Readonly<Record<string, string>> = {
-  forbidden: "You need the approver role to approve or reject a plan.",
   author: "You requested this change, so another person must approve it.",
-  "already-approved": "You have approved this plan.",
-  "wrong-approver": "Your approval would not count: you are in none of the groups that this plan still needs.",
-  stale: "A stale plan cannot be approved.",
+  "already-approved": "You have approved this change.",
+  "wrong-approver": "Your approval would not count: you are in none of the groups that this change still needs.",
+  stale: "This plan is out of date, so it cannot be approved.",
 };
 
 function WhyNot({ plan, approve }: { readonly plan: PlanDetail; readonly approve: PlanAction }): ReactNode {
   const { allowed, code = "", reason } = approve;
-  if (allowed || (plan.state === "held" && code !== "forbidden" && code !== "already-approved")) return null;
+  const isApprover = useRole("approver");
+  if (allowed) return null;
+  const why = isApprover ? (REASONS[code] ?? reason) : "You need the approver role to approve or reject a change.";
+  const others = isPersonalRefusal(code) ? (plan.possibleApprovers ?? []) : [];
   return (
-    <p className="notice busy">
-      <Text>{REASONS[code] ?? reason}</Text>
-    </p>
-  );
-}
-
-function Advice({ actions: { approvalAdvice, needsWindow } }: { readonly actions: PlanActions }): ReactNode {
-  const lines = [
-    ...(needsWindow === undefined ? [] : [`It needs a new window, because ${needsWindow}.`]),
-    ...(approvalAdvice === undefined ? [] : [`To approve, ${approvalAdvice}`]),
-  ];
-  return lines.length > 0 && <Lines lines={lines} />;
-}
-
-/** On a phone the buttons stay in view while the warnings scroll away. */
-function Reminder({ plan, review }: Omit<DecisionProps, "actions">): ReactNode {
-  const warnings = review.foldedWarnings.length + splitCautions(plan).warnings.length;
-  if (warnings === 0) return null;
-  return (
-    <a className="reminder" href="#warnings">
-      {review.breaks.length > 0
-        ? `Breaks ${counted(review.breaks.length, "service")}. Read the warnings`
-        : `Read ${counted(warnings, "warning")}`}
-    </a>
+    <div className="notice busy">
+      <Lines lines={[why ?? [], others.length === 0 ? [] : `Ask ${oneOfText(others)} to approve it.`].flat()} />
+    </div>
   );
 }
 
@@ -114,28 +107,19 @@ interface Choice {
 interface FormProps {
   readonly plan: PlanDetail;
   readonly approve: PlanAction;
+  readonly isNew: boolean;
   readonly busy: boolean;
   readonly onChoose: (choice: Choice) => void;
   /** Shown with the buttons. */
   readonly children: ReactNode;
 }
 
-/** The start that an earlier approver or the author has set. An approval's start is never before the author's. */
-function plannedStart({ window, requestedWindow }: PlanDetail): string | undefined {
-  return window?.at ?? requestedWindow?.at;
-}
-
-function approveLabel(plan: PlanDetail, { leadsTo }: PlanAction, { at }: TypedWindow): string {
-  if (at !== undefined) return `Approve for ${at}`;
-  const start = Date.parse(plannedStart(plan) ?? "");
-  if (start > Date.now()) return `Approve for ${appointmentText(start, teamZone())}`;
-  return leadsTo === "applying" && plan.staleBecause === undefined ? "Approve and apply" : "Approve";
-}
-
-function DecisionForm({ plan, approve, busy, onChoose, children }: FormProps): ReactNode {
+function DecisionForm({ plan, approve, isNew, busy, onChoose, children }: FormProps): ReactNode {
   const field = useRef<HTMLTextAreaElement>(null);
   const [window, setWindow] = useState<TypedWindow>({});
-  const hasStart = (window.at ?? plannedStart(plan)) !== undefined;
+  // A click that was meant for the earlier plan must not approve this one.
+  const [isSeen, setSeen] = useState(!isNew);
+  const hasStart = (window.at ?? statedStart(plan)) !== undefined;
   const choose = (choice: Omit<Choice, "comment">) => (): void => {
     const text = field.current?.value.trim() ?? "";
     if (choice.action === "reject" && text === "") field.current?.focus();
@@ -162,26 +146,28 @@ function DecisionForm({ plan, approve, busy, onChoose, children }: FormProps): R
         Comment (required to reject)
         <textarea ref={field} rows={2} maxLength={4000} />
       </label>
-      <div className={approve.allowed ? "decision pinned" : "decision"}>
-        {children}
-        <fieldset className="row" disabled={busy}>
-          {approve.allowed && (
-            <>
-              <button type="button" className="primary" onClick={choose({ action: "approve" })}>
-                {approveLabel(plan, approve, window)}
-              </button>
-              {!hasStart && (
-                <button type="button" onClick={choose({ action: "approve", hold: "hold" })}>
-                  Approve and hold
-                </button>
-              )}
-            </>
-          )}
-          <button type="button" className="danger" onClick={choose({ action: "reject" })}>
-            Reject
+      {approve.allowed && isNew && (
+        <label className="row notice warn">
+          <input type="checkbox" checked={isSeen} onChange={({ target }) => setSeen(target.checked)} />I have read the
+          new plan above
+        </label>
+      )}
+      {children}
+      <fieldset className="row decision" disabled={busy}>
+        {approve.allowed && (
+          <button type="button" className="primary" disabled={!isSeen} onClick={choose({ action: "approve" })}>
+            {approveLabel(plan, approve, window.at, teamClock())}
           </button>
-        </fieldset>
-      </div>
+        )}
+        {approve.allowed && !hasStart && (
+          <button type="button" disabled={!isSeen} onClick={choose({ action: "approve", hold: "hold" })}>
+            Approve for a manual start
+          </button>
+        )}
+        <button type="button" className="danger" onClick={choose({ action: "reject" })}>
+          Reject
+        </button>
+      </fieldset>
     </>
   );
 }

@@ -7,9 +7,15 @@ import { Failure } from "../../components/feedback.tsx";
 import { asOffered } from "./plan-labels.ts";
 
 /** Asked again as soon as the displayed plan changes, so that no button of an earlier state stays. */
-export function usePlanActions({ plan, state, staleBecause, procedure }: PlanDetail): UseQueryResult<PlanActions> {
+export function usePlanActions({
+  plan,
+  state,
+  staleBecause,
+  procedure,
+  change,
+}: PlanDetail): UseQueryResult<PlanActions> {
   return useQuery({
-    queryKey: ["actions", plan, state, staleBecause, procedure?.activity],
+    queryKey: ["actions", plan, state, staleBecause, procedure?.activity, change?.status],
     queryFn: () => api.call("GET /v1/plans/:plan/actions", { params: { plan } }),
     refetchInterval: 3000,
   });
@@ -45,15 +51,17 @@ const ACTIONS: readonly PlanAction[] = [
       (plan.state === "applied" && (plan.revision !== undefined || plan.isProcedure === true)),
   },
   { label: "Withdraw", name: "withdraw", helps: ({ state }) => state === "waiting" || state === "held" },
-  { label: "Cancel", name: "cancel", helps: ({ state }) => state !== "waiting" && state !== "held" },
+  { label: "Cancel the change", name: "cancel", helps: ({ state }) => state !== "waiting" && state !== "held" },
 ];
 
 interface ButtonsProps {
   readonly plan: PlanDetail;
   readonly actions: PlanActions | undefined;
+  /** The first start of a plan belongs below its changes and risks. */
+  readonly place: "header" | "review";
 }
 
-export function PlanButtons({ plan, actions }: ButtonsProps): ReactNode {
+export function PlanButtons({ plan, actions, place }: ButtonsProps): ReactNode {
   const input = { params: { plan: plan.plan }, body: {} };
   const step = plan.procedure?.confirmation;
   const act = useAction((name: Exclude<PlanAction["name"], "refresh" | "revert">) =>
@@ -67,25 +75,23 @@ export function PlanButtons({ plan, actions }: ButtonsProps): ReactNode {
     else act.mutate(name);
   };
   const isAllowed = ({ name }: PlanAction): boolean => asOffered(actions?.[name] ?? { allowed: false }).allowed;
-  const offered = ACTIONS.filter((action) => isAllowed(action) && action.helps?.(plan) !== false);
+  const here = ACTIONS.filter(({ name }) => (name === "apply") === (place === "review"));
+  const offered = here.filter((action) => isAllowed(action) && action.helps?.(plan) !== false);
+  const error = act.error ?? newPlan.error;
+  if (offered.length === 0 && error === null) return null;
   return (
     <fieldset className="row" disabled={act.isPending || newPlan.isPending}>
-      {plan.change?.workflowUrl !== undefined && (
-        <a href={plan.change.workflowUrl} target="_blank" rel="noreferrer">
-          Follow the change in Temporal
-        </a>
-      )}
-      {plan.workflowUrl !== undefined && (
-        <a href={plan.workflowUrl} target="_blank" rel="noreferrer">
-          Open in Temporal
-        </a>
-      )}
       {offered.map((action) => (
-        <button key={action.name} type="button" onClick={() => run(action)}>
+        <button
+          key={action.name}
+          type="button"
+          className={place === "review" ? "primary" : undefined}
+          onClick={() => run(action)}
+        >
           {action.label}
         </button>
       ))}
-      <Failure error={act.error ?? newPlan.error} />
+      <Failure error={error} />
     </fieldset>
   );
 }

@@ -8,6 +8,7 @@ import { Links } from "../../components/links.tsx";
 import { Card } from "../../components/page-header.tsx";
 import { Table } from "../../components/table.tsx";
 import { Sentence } from "../../components/text.tsx";
+import { PlanLink } from "./change-status.tsx";
 
 interface StepsProps {
   readonly plan: PlanDetail;
@@ -44,7 +45,7 @@ export function ProcedureSteps({ plan, status }: StepsProps): ReactNode {
         columns={{
           Step: ({ number, label }) => <Sentence>{`${String(number)}. ${label}`}</Sentence>,
           State: ({ state }) => <Badge state={state} />,
-          Plan: ({ plan: own }) => own !== undefined && <Links to="plans" names={[own]} />,
+          Plan: ({ plan: own }) => own !== undefined && <PlanLink plan={own} />,
         }}
       />
       {(status.device !== undefined || report.length > 0) && <RoundFacts status={status} />}

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import type { DefinitionView } from "../../../contract/api/services/views.ts";
-import { KIND_WORDS } from "../../../plan/review/services/document-label.ts";
+import { KIND_WORDS, isBuiltInKind } from "../../../plan/review/services/document-label.ts";
 import { useRoute } from "../../api/queries.ts";
 import { Loaded } from "../../components/feedback.tsx";
 import { Links, RevisionLink } from "../../components/links.tsx";
@@ -34,7 +34,8 @@ export function DefinitionsPage(): ReactNode {
             columns={{
               Name: ({ name }) => <Links to="definitions" names={[name]} />,
               Kind: ({ kind }) => KIND_WORDS[kind],
-              Version: ({ kind, version }) => kind === "definition" && <Name>{version}</Name>,
+              Version: ({ name, kind, version }) =>
+                kind === "definition" && !isBuiltInKind(name) && <Name>{version}</Name>,
               Instances: (each) => <Text>{instancesText(each)}</Text>,
               Changed: ({ revision }) => <RevisionLink revision={revision} />,
             }}

@@ -45,13 +45,13 @@ async function captureConsole(lab, page, plan, image) {
   await lab.run("tenure drift --all");
   const signIn = JSON.parse(await lab.run("tenure console --json"));
   await page.goto(signIn.url);
-  const planLink = page.getByRole("link", { name: plan }).first();
+  const planLink = page.locator(`a[href$="/plans/${plan}"]`).first();
   await planLink.waitFor();
   await finishLoading(page);
   await page.screenshot({ path: image("console-overview.png") });
 
   await planLink.click();
-  await page.getByRole("button", { name: "Approve and apply" }).waitFor();
+  await page.getByRole("button", { name: "Approve and apply now" }).waitFor();
   await finishLoading(page);
   await page.screenshot({ path: image("console-plan.png") });
 }

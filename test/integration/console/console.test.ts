@@ -65,15 +65,16 @@ describePeer("console", missingChromium, () => {
   test("a plan is approved by keyboard, with the digest shown", async () => {
     const devices = await site.imported(["edge1", "edge2", "edge3"]);
     await apply(await site.put(example("legacy-peer", "edge1, edge2, edge3").replaceAll("1500", "1400")));
-    const { plan, digest } = await site.put(example("jumbo", "edge1, edge2, edge3"));
+    const { title, digest } = await site.put(example("jumbo", "edge1, edge2, edge3"));
     await page.goto("");
-    await link(plan).waitFor();
+    await card("Needs you").getByRole("link", { name: title }).waitFor();
     await expectAccessible("inbox");
-    await link(plan).press("Enter");
+    await card("Needs you").getByRole("link", { name: title }).press("Enter");
     await expectText(card("Changes"), /edge1\.\.edge3 \(3 devices, same changes\)[^]*mtu 1400 -> 9000/u);
-    await expectText(card("Review"), digest);
+    await page.locator("summary", { hasText: "Details" }).press("Enter");
+    await expectText(page.getByRole("main"), digest);
     await page.locator("summary", { hasText: "breaks service" }).press("Enter");
-    await expectText(card("Review"), /breaks service[^]*edge1\.\.edge3: [^]*1400/u);
+    await expectText(card("Risks"), /breaks service[^]*edge1\.\.edge3: [^]*1400/u);
     await expectAccessible("plan");
 
     await page.getByLabel("Comment").fill("checked in the lab");
@@ -81,7 +82,7 @@ describePeer("console", missingChromium, () => {
     const [sent] = await Promise.all([page.waitForRequest("**/approve"), page.keyboard.press("Enter")]);
     expect(sent.postDataJSON()).toEqual({ digest, change: true, comment: "checked in the lab" });
     await expectStatus("applied");
-    await expectText(card("Activity"), /approver1 approved[^]*checked in the lab/u);
+    await expectText(card("Activity"), /Approved by approver1[^]*checked in the lab/u);
     expect(devices.map((device) => mtuOn(device))).toEqual(["9000", "9000", "9000"]);
   });
 
@@ -89,7 +90,8 @@ describePeer("console", missingChromium, () => {
     const [device] = await site.imported(["access1"]);
     const { plan } = await mtuPlan("unwanted", ["access1"]);
     const author = await signIn(site.api);
-    await expectText(author.getByRole("main"), "No plan needs your approval.");
+    await author.goto("inbox");
+    await expectText(author.getByRole("main"), "No change needs your approval.");
     await author.goto(`plans/${plan}`);
     await expectText(card("Review", author), "another person must approve it");
     expect(await author.getByRole("button", { name: "Approve" }).count()).toBe(0);
@@ -110,18 +112,28 @@ describePeer("console", missingChromium, () => {
     const [device] = await site.imported(["access2"]);
     const { plan } = await mtuPlan("overtaken", ["access2"]);
     await page.goto(`plans/${plan}`);
-    await button("Approve and apply").waitFor();
+    await button("Approve and apply now").waitFor();
     device.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
     await site.drift(["access2"]);
-    await expectText(page.locator(".page-header"), /needs approval\s+this plan: stale/u);
+    await expectText(page.getByRole("main"), /needs approval[^]*This plan is out of date/u);
     await expectText(card("Review"), "only if it is still the same");
     await button("Plan again").waitFor();
     await expectAccessible("stale");
-    await button("Approve").click();
-    await page.locator(".notice", { hasText: "This change continues" }).getByRole("link").click();
+    await button("Approve and apply if unchanged").click();
+    await expectText(page.getByRole("alert"), "This change has a new plan, which needs approval");
     await expectText(card("Changes"), "mtu 1400 -> 9000");
-    await button("Approve and apply").waitFor();
+    expect(await button("Approve and apply now").isDisabled()).toBe(true);
+    expect.soft(await pageProblems(page, "new-plan")).toEqual([]);
     expect(writesTo(device)).toEqual([]);
+
+    await page.getByLabel("I have read the new plan above").check();
+    const [sent] = await Promise.all([page.waitForRequest("**/approve"), button("Approve and apply now").click()]);
+    const current = await site.plan((await site.plan(plan)).change.plan);
+    expect([current.follows, sent.postDataJSON().digest]).toEqual([plan, current.digest]);
+    await expectStatus("applied");
+    await card("Activity").getByRole("link", { name: plan }).click();
+    await expectText(page.getByRole("main"), "This is not the current plan of its change");
+    expect(await card("Changes").innerText()).not.toContain("1400");
   });
 
   test("one approval applies a change that an unrelated one has made stale", async () => {
@@ -129,9 +141,9 @@ describePeer("console", missingChromium, () => {
     const { plan } = await commandLine(site).plan(`set access4 ${ETH0}/mtu 9000`);
     await apply(await commandLine(site).plan(`set access4 ${ETH0}/description uplink`));
     await page.goto(`plans/${plan}`);
-    await button("Approve").click();
-    await page.locator(".notice", { hasText: "This change continues" }).getByRole("link").click();
+    await button("Approve and apply if unchanged").click();
     await expectStatus("applied");
+    await expectText(card("Activity"), /Approved by approver1[^]*Planned again by Tenure, under the same approval/u);
     expect(mtuOn(device)).toBe("9000");
   });
 
@@ -152,10 +164,10 @@ describePeer("console", missingChromium, () => {
     await expectText(card("Review", author), /Window: from .* 23:00 .* until .* 03:00/u);
     await author.close();
 
-    await page.locator(".notice", { hasText: "This change continues" }).getByRole("link").click();
+    await page.getByLabel("I have read the new plan above").check();
     await button(/^Approve for .* 23:00 UTC\+5:30$/u).click();
     await expectStatus("scheduled");
-    const moved = await site.plan(page.url().split("/").at(-1));
+    const moved = await site.plan((await site.plan(plan)).change.plan);
     expect(moved).toMatchObject({ window: { at: `${inDays(4)}T17:30:00.000Z` }, change: { status: "scheduled" } });
     expect(writesTo(device)).toEqual([]);
   });
@@ -173,10 +185,12 @@ describePeer("console", missingChromium, () => {
     await page.getByLabel(`End (${ZONE})`).fill("23:30");
     await button(`Approve for ${inDays(3)} 22:00`).click();
     await expectStatus("scheduled");
-    await expectText(
-      card("Activity"),
-      new RegExp(`Not before\\s+${inDays(3)} 22:00[^]*Not after\\s+${inDays(3)} 23:30`, "u"),
-    );
+    await expectText(page.locator(".page-header"), /scheduled\s+for \w{3} 22:00 UTC\+5:30/u);
+    await expectText(card("Review"), /Window: from .* 22:00 .* until .* 23:30/u);
+    expect((await site.plan(plan)).window).toEqual({
+      at: `${inDays(3)}T16:30:00.000Z`,
+      until: `${inDays(3)}T18:00:00.000Z`,
+    });
     expect(writesTo(device)).toEqual([]);
   });
 
@@ -187,7 +201,7 @@ describePeer("console", missingChromium, () => {
     const action = { kind: "fail", tag: "invalid-value", message: "line card is offline" };
     failing.setFaults([{ id: "no", operation: "edit-config", occurrence: "every", action }]);
     await page.goto(`plans/${plan}`);
-    await button("Approve and apply").click();
+    await button("Approve and apply now").click();
     await expect.poll(() => slow.heldBy("slow")).toBe(1);
     await expectText(card("Devices"), /leaf1\s+(preparing|writing)/u);
     await expectAccessible("progress");
@@ -196,16 +210,17 @@ describePeer("console", missingChromium, () => {
     await expectText(card("Devices"), /leaf2\s+not applied[^]*line card is offline[^]*leaf1\s+applied/u);
     await expectAccessible("partial");
     const workflows = `${site.temporal.uiUrl}/namespaces/default/workflows`;
+    await page.locator("summary", { hasText: "Details" }).click();
     await expect
-      .poll(() => link("Open in Temporal").getAttribute("href"))
+      .poll(() => link("This plan").getAttribute("href"))
       .toMatch(new RegExp(`^${workflows}/plan%2F${plan}/[^/]+/user-metadata$`, "u"));
     failing.setFaults([]);
     await button("Retry failed devices").click();
     await expectStatus("applied");
     expect(mtuOn(failing)).toBe("9000");
     await expectText(
-      card("Runs"),
-      /Started by approver1[^]*partial[^]*card is offline[^]*Retried by approver1[^]*applied/u,
+      card("Activity"),
+      /Started by approver1[^]*Partly applied[^]*card is offline[^]*Retried by approver1[^]*Applied/u,
     );
     expect(await link("Steps and attempts").first().getAttribute("href")).toBe(`${workflows}/rollout%2F${plan}`);
   });
@@ -331,7 +346,8 @@ describePeer("console", missingChromium, () => {
     await expectText(card("Overridden nodes"), "set parameters.mtu: 1400");
     await expectAccessible("service-overrides");
     await page.goto("");
-    await expectText(card("Overridden nodes"), row);
+    await page.locator("summary", { hasText: "overridden node" }).click();
+    await expectText(card("Network"), row);
     await expectAccessible("overview-overrides");
   });
 
@@ -381,19 +397,22 @@ describePeer("console", missingChromium, () => {
     expect(await card("Changes").innerText()).not.toContain("The way back");
     await page.getByLabel("All details").check();
     await expectText(card("Changes"), "The way back");
-    await button("Approve and apply").click();
+    await button("Approve and apply now").click();
     await expectText(card("Steps"), /device 1 of 2[^]*Replace the optic[^]*1\. drain\s+done[^]*waiting[^]*spine2/u);
     await expectAccessible("procedure");
     await button("Continue").click();
     await expectStatus("needs attention");
     await expectText(card("Steps"), /on spine1, which is not reverted yet[^]*3\. mtu\s+failed/u);
     await link(`${plan}-2`).click();
-    await expectText(page.locator(".page-header"), `a step of procedure ${plan}`);
+    await expectText(page.getByRole("main"), `a step of procedure ${plan}`);
 
     await page.goto(`audit?subject=${plan}-1`);
     await link(`${plan}-1`).first().waitFor();
     await page.goto(`plans?q=${plan}`);
-    await expectText(page.getByRole("table"), new RegExp(`Step of ${plan}[^]*Procedure`, "u"));
+    await expectText(page.getByRole("table"), new RegExp(`Procedure\\s+${plan}`, "u"));
+    expect(await page.locator("tbody tr").count()).toBe(1);
+    await page.goto(`plans/${plan}-1`);
+    await card("Steps").waitFor();
     await link("Overview").click();
     const alert = page.getByRole("alert").filter({ hasText: "not reverted" });
     await expectText(alert, `step 1 (drain) is not reverted on spine1: procedure ${plan} has stopped`);
@@ -401,7 +420,10 @@ describePeer("console", missingChromium, () => {
     await alert.getByRole("link").click();
     await button("Go back").click();
     await expectStatus("needs attention");
-    await expectText(card("Runs"), /Started by approver1[^]*partial[^]*Continued by approver1[^]*aborted/u);
+    await expectText(
+      card("Activity"),
+      /Started by approver1[^]*Partly applied[^]*Continued by approver1[^]*Not applied/u,
+    );
     expect([historyOf(first), writesTo(second)]).toEqual([["drained -", "- -"], []]);
   });
 
@@ -409,10 +431,13 @@ describePeer("console", missingChromium, () => {
     const [device] = await site.imported(["frozen1"]);
     const body = { devices: ["frozen1"], until: "+1h", reason: "<b>stocktaking</b>" };
     await apply(await site.planOf(await site.api.post("/freezes", body)));
-    const { plan, digest } = await mtuPlan("urgent", ["frozen1"]);
-    await approver.post(`/plans/${plan}/approve`, { digest });
+    const { plan } = await mtuPlan("urgent", ["frozen1"]);
+    await page.goto(`plans/${plan}`);
+    await button(/^Approve for \w{3} \d\d:\d\d UTC\+5:30, after the freeze$/u).click();
+    await expectText(page.locator(".page-header"), /scheduled\s+for \w{3} \d\d:\d\d/u);
     await page.goto("");
-    await expectText(page.getByRole("main"), /frozen1: frozen until .*: <b>stocktaking<\/b>/u);
+    await expectText(card("Coming up"), /<b>stocktaking<\/b>\s+frozen1\s+frozen until/u);
+    expect.soft(await pageProblems(page, "overview-busy")).toEqual([]);
     await page.goto(`plans/${plan}`);
     await page.getByLabel("Reason, for the audit log").fill("INC-1");
     await expectAccessible("exception");

@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import { LIVE, STORED, TENANTS, UNUSUAL } from "../../../support/console/crowded-site.ts";
-import { DESKTOP, PHONE, pageProblems } from "../../../support/console/page-check.ts";
+import { PHONE, pageProblems } from "../../../support/console/page-check.ts";
 import { interfaceXml, mtuOn } from "../../../support/pipeline-site.ts";
 
 const IMPORTED = STORED.filter((_, index) => !UNUSUAL.notImported.includes(index)).map(({ name }) => name);
@@ -96,6 +96,14 @@ async function openedPlan() {
   return site.plan(author.url().split("/").at(-1));
 }
 
+/** On the screen, and for a keyboard or screen reader. */
+async function expectChangesFirst() {
+  const parts = [card(approver, "Changes"), card(approver, "Risks"), button(approver, "Approve and apply now")];
+  const [changes, risks, approve] = await Promise.all(parts.map((part) => part.boundingBox()));
+  expect([changes.y + changes.height <= risks.y, risks.y + risks.height <= approve.y]).toEqual([true, true]);
+  expect(await approver.locator("main h2").allInnerTexts()).toEqual(["Changes", "Risks", "Review", "Activity"]);
+}
+
 async function putManagement() {
   const secret = join(site.folder, "phrase");
   await writeFile(secret, "a long shared secret", { mode: 0o600 });
@@ -116,29 +124,32 @@ export function changeTests(world) {
     expect(await author.getByRole("button", { name: "Approve" }).count()).toBe(0);
 
     await approver.goto(`plans/${site.manyWarnings.plan}`);
-    await button(approver, "Approve and apply").waitFor();
-    const first = approver.locator("#warnings li").first();
+    await button(approver, "Approve and apply now").waitFor();
+    const first = card(approver, "Risks").getByRole("listitem").first();
     expect(await first.innerText()).toMatch(new RegExp(`^breaks services ${TENANTS.toSorted().join(", ")}\\.?$`, "iu"));
-    const { y, height } = await button(approver, "Approve and apply").boundingBox();
-    expect(y + height).toBeLessThan(DESKTOP.height);
+    await expectChangesFirst();
+    await approver.setViewportSize(PHONE);
+    await expectChangesFirst();
     await expectLayout(approver, "plan-warnings");
     await first.locator("summary").press("Enter");
     await expectText(first, /HundredGigabitEthernet0/u);
   });
 
-  test("an approver decides on a phone without scrolling", async () => {
+  test("an approver decides on a phone, below the changes", async () => {
     await approver.setViewportSize(PHONE);
     await approver.goto(`plans/${site.longTitle.plan}`);
-    await button(approver, "Approve and apply").waitFor();
-    for (const name of ["Approve and apply", "Approve and hold", "Reject"]) {
+    await button(approver, "Approve and apply now").waitFor();
+    const changes = await card(approver, "Changes").boundingBox();
+    expect(changes.y).toBeLessThan(PHONE.height / 2);
+    for (const name of ["Approve and apply now", "Approve for a manual start", "Reject"]) {
       const { x, y, width, height } = await button(approver, name).boundingBox();
-      expect([x + width <= PHONE.width, y + height <= PHONE.height, height >= 44]).toEqual([true, true, true]);
+      expect([x + width <= PHONE.width, y > changes.y + changes.height, height >= 44]).toEqual([true, true, true]);
     }
     await button(approver, "Reject").click();
     await expectText(approver.getByRole("alert"), "Add a comment");
     await approver.keyboard.type("agreed by phone");
-    await button(approver, "Approve and apply").click();
-    await expectText(card(approver, "Activity"), /approved[^]*agreed by phone/u);
+    await button(approver, "Approve and apply now").click();
+    await expectText(card(approver, "Activity"), /Approved[^]*agreed by phone/u);
     await button(approver, "Plan a revert").waitFor();
     expect(mtuOn(site.live[2])).toBe("9000");
     await expectLayout(approver, "plan-applied");

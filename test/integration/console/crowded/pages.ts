@@ -70,15 +70,19 @@ export function pageTests(world) {
 
   test("each count on the overview opens the list that it counts", async () => {
     await page.goto("");
-    await link(site.longTitle.plan, card("Awaiting me")).waitFor();
+    await link(site.longTitle.title, card("Needs you")).waitFor();
     await expectLayout("overview");
     for (const [count, label, names] of [
-      ["Drifted 4", "Device", stored(UNUSUAL.drifted)],
-      ["Quarantined 1", "Device", stored(UNUSUAL.quarantined)],
-      ["Needs approval 2", "Plan", [site.longTitle.plan, site.manyWarnings.plan]],
-      ["Outdated 3", "Service", TENANTS.toSorted()],
-      ["Not imported 1", "Device", stored(UNUSUAL.notImported)],
-      ["Violated rules 2", "Rule", ["minimum-mtu-on-ethernet-ports", "tenant-vlans-have-short-names"]],
+      ["Drifted 4 devices", "Device", stored(UNUSUAL.drifted)],
+      ["Quarantined 1 device", "Device", stored(UNUSUAL.quarantined)],
+      [
+        "Needs approval 2 changes",
+        "Change",
+        [site.longTitle, site.manyWarnings].map((each) => expect.stringContaining(`${each.title}\n${each.plan}`)),
+      ],
+      ["Outdated 3 services", "Service", TENANTS.toSorted()],
+      ["Not imported 1 device", "Device", stored(UNUSUAL.notImported)],
+      ["Not compliant 2 rules", "Rule", ["minimum-mtu-on-ethernet-ports", "tenant-vlans-have-short-names"]],
     ]) {
       await link(count).click();
       await page.getByRole("heading", { name: "Overview" }).waitFor({ state: "detached" });
@@ -88,12 +92,13 @@ export function pageTests(world) {
   });
 
   test("counts that cannot be refreshed are unknown, not zero", async () => {
-    await link("Inconsistent 0").waitFor();
+    await expectText(card("Network"), /\d+ of 200 devices are in sync/u);
+    expect(await card("Network").innerText()).not.toMatch(/Inconsistent|Unreachable/u);
     await link("Pools").click();
     await page.route("**/v1/status", (route) => route.abort());
     await link("Overview").click();
-    await link("Inconsistent unknown").waitFor();
-    expect(await card("Devices").innerText()).not.toMatch(/\d/u);
+    await expectText(card("Network"), "The state of the devices and services is unknown");
+    expect(await card("Network").innerText()).not.toMatch(/\d devices?|in sync/u);
     await expectText(page.getByRole("alert").first(), /Cannot load the status\s+The Tenure server does not respond/u);
     await page.unrouteAll();
     expect(problems.splice(0).filter((text) => !text.includes("ERR_FAILED"))).toEqual([]);

@@ -2,30 +2,40 @@ import type { ReactNode } from "react";
 import { NO_FORGE, changedServiceText, originStateText, pullCommand } from "../../../plan/text/origin-text.ts";
 import type { OriginStatus } from "../../../contract/api/system/origins.ts";
 import { shortCommit } from "../../../contract/commit.ts";
-import { visibleText } from "../../../model/visible-text.ts";
 import { Commit } from "../../components/commit-link.tsx";
 import { Facts } from "../../components/facts.tsx";
 import { Badge, Lines } from "../../components/feedback.tsx";
-import { Links } from "../../components/links.tsx";
-import { Card } from "../../components/page-header.tsx";
+import { Links, RevisionLink } from "../../components/links.tsx";
 import { Table } from "../../components/table.tsx";
 import { Name, Sentence, Text, Time } from "../../components/text.tsx";
 
-export function OriginCard({ status }: { readonly status: OriginStatus }): ReactNode {
-  const { origin, state, applied, unapplied, changedServices, changedDefinitions, notPulled, branch, unknown } = status;
+export function OriginDetails({ status }: { readonly status: OriginStatus }): ReactNode {
+  const {
+    origin,
+    state,
+    applied,
+    lastPut,
+    unapplied,
+    changedServices,
+    changedDefinitions,
+    notPulled,
+    branch,
+    unknown,
+  } = status;
   return (
-    <Card title={`Origin ${visibleText(origin)}`} tools={<Badge state={state} />}>
+    <details className="fold">
+      <summary>
+        Git: <Text>{origin}</Text> <Badge state={state} />{" "}
+        {state !== "up-to-date" && state !== "unknown" && <span className="muted">{originStateText(status)}</span>}
+      </summary>
       <Facts
         facts={{
-          Status: state === "up-to-date" || state === "unknown" ? undefined : originStateText(status),
-          "Last applied":
-            applied === undefined ? (
-              "none"
-            ) : (
-              <>
-                <Commit commit={applied.commit} /> <Text>{applied.commit.pullRequest?.title}</Text>
-              </>
-            ),
+          "Last applied": applied && (
+            <>
+              <Commit commit={applied.commit} /> <Text>{applied.commit.pullRequest?.title}</Text>
+            </>
+          ),
+          "Last put": applied === undefined && lastPut !== undefined ? <RevisionLink revision={lastPut} /> : undefined,
           "Not pulled": notPulled && (
             <>
               <Links to="devices" names={notPulled.devices} most={5} /> <Text>{`(${pullCommand(origin)})`}</Text>
@@ -86,6 +96,6 @@ export function OriginCard({ status }: { readonly status: OriginStatus }): React
           }}
         />
       )}
-    </Card>
+    </details>
   );
 }

@@ -1,40 +1,49 @@
 import type { ReactNode } from "react";
-import type { PlanReviewPage } from "../../../contract/api/plans/views.ts";
+import type { PlanDetail, PlanReviewPage } from "../../../contract/api/plans/views.ts";
+import { splitCautions } from "../../../plan/text/device-limits.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 import { Lines } from "../../components/feedback.tsx";
+import { Card } from "../../components/page-header.tsx";
 import { Sentence } from "../../components/text.tsx";
 
 type Warning = PlanReviewPage["foldedWarnings"][number];
 
-/** Further warnings are folded too, so that the decision stays near the top. */
+/** Further warnings are folded too. */
 const SHOWN = 6;
 
-interface WarningsProps {
+interface RisksProps {
+  readonly plan: PlanDetail;
   readonly review: PlanReviewPage;
-  /** Warnings that the plan's documents do not hold. */
-  readonly cautions: readonly string[];
 }
 
-export function Warnings({ review: { foldedWarnings, breaks }, cautions }: WarningsProps): ReactNode {
+/** Nothing without warnings. */
+export function Risks({ plan, review: { foldedWarnings, breaks, warnings, moreWarnings } }: RisksProps): ReactNode {
+  const cautions = splitCautions(plan).warnings;
   if (foldedWarnings.length + cautions.length === 0) return null;
   const shown = [...foldedWarnings.slice(0, SHOWN), ...cautions.map((text) => ({ text, details: [], moreDetails: 0 }))];
   const rest = foldedWarnings.slice(SHOWN);
   return (
-    <div id="warnings" className="notice warn warnings">
-      <h3>Warnings</h3>
-      <WarningList warnings={shown} opensWithSummary={breaks.length > 0} />
-      {rest.length > 0 && (
-        <details>
-          <summary>{counted(rest.length, "more warning")}</summary>
-          <WarningList warnings={rest} />
-        </details>
-      )}
-      {foldedWarnings.some(({ moreDetails }) => moreDetails > 0) && (
-        <p>
-          <code>tenure plan show --full</code> lists all details.
-        </p>
-      )}
-    </div>
+    <Card title="Risks">
+      <div className="padded warn warnings">
+        <WarningList warnings={shown} opensWithSummary={breaks.length > 0} />
+        {rest.length > 0 && (
+          <details>
+            <summary>{counted(rest.length, "more warning")}</summary>
+            <WarningList warnings={rest} />
+          </details>
+        )}
+        {foldedWarnings.some(({ moreDetails }) => moreDetails > 0) && (
+          <details>
+            <summary>All warnings in full</summary>
+            <Lines
+              lines={
+                moreWarnings === 0 ? warnings : [...warnings, `and ${moreWarnings} more, at the end of the changes`]
+              }
+            />
+          </details>
+        )}
+      </div>
+    </Card>
   );
 }
 
