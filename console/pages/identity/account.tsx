@@ -9,7 +9,7 @@ export function Account(): ReactNode {
   const change = useSessionChange();
   return (
     <>
-      <strong title={user && rolesText(user)}>
+      <strong title={user && `${user.name}: ${rolesText(user)}`}>
         <Name>{user?.name}</Name>
       </strong>
       {user?.scopedRoles && (

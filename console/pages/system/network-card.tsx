@@ -5,6 +5,7 @@ import { counted } from "../../../plan/text/value-text.ts";
 import { useRoute } from "../../api/queries.ts";
 import { Loading, Notice, errorLines } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
+import { NoDevices } from "../devices/add/add-link.tsx";
 import { useNotInGit } from "../devices/device-status.tsx";
 import { OverrideTable } from "../services/overrides.tsx";
 import type { OverviewQueries } from "./needs-you-card.tsx";
@@ -33,8 +34,8 @@ export function NetworkCard({ status, unfinished }: OverviewQueries): ReactNode 
       <Counts facts={facts} />
       {good.length > 0 && <p className="good-news">{good.join(" ")}</p>}
       {facts.status?.devices.length === 0 && (
-        <p className="padded">
-          No devices yet. An admin adds them under <Link to="/devices">Devices</Link>.
+        <p className="empty">
+          <NoDevices />
         </p>
       )}
       {[status, git, compliance].some(({ isPending }) => isPending) && <Loading />}

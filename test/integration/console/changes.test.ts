@@ -1,5 +1,6 @@
 /** The page of a change, the overview and the last contact, in Chromium against a real server. */
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import { readApiAccess } from "../../../runtime/api/api-access.ts";
 import { commandLine } from "../../support/cli/lab.ts";
 import { launchChromium, missingChromium, openPage } from "../../support/console/browser.ts";
 import { pageProblems } from "../../support/console/page-check.ts";
@@ -132,7 +133,9 @@ describePeer("changes in the console", missingChromium, () => {
     await expectColumn("State", ["unreachable"]);
     await expectColumn("Last contact", [expect.stringMatching(/^\d{4}-[^]*not reachable/u)]);
     await expectLayout("devices-unreachable");
-    expect(await (await page.request.get("/metrics")).text()).toMatch(/^tenure_devices_unreachable 1$/mu);
+    const { address, token } = await readApiAccess(site.folder);
+    const metrics = await fetch(`${address}/metrics`, { headers: { authorization: `Bearer ${token}` } });
+    expect(await metrics.text()).toMatch(/^tenure_devices_unreachable 1$/mu);
 
     await down.setNetwork("reachable");
     await commandLine(site).plan(`set down1 ${ETH0}/description back`);
