@@ -41,7 +41,7 @@ const serverLayer = (layer, index) => ({
   to: { path: "^server/", pathNot: folders(serverLayers.slice(0, index + 1).map((each) => `server/${each}`)) },
 });
 
-const apiWithoutSchemas = "^contract/api/(client|protocol|history/revision-blocks)\\.ts$";
+const apiWithoutSchemas = "^contract/api/(client|protocol|history/revision-blocks|compliance/report/[^/]+)\\.ts$";
 const providerInterfaces = "^providers/(capability|read|read-state|subscribe|write|error|registry)\\.ts$";
 const providerShared = ["^providers/[^/]+$", "^providers/transport/"];
 

@@ -54,3 +54,10 @@ test("an approved warning is traced to its plan, and announced", async () => {
   const metrics = await fetch(`${address}/metrics`, { headers: { authorization: `Bearer ${token}` } });
   expect(await metrics.text()).toContain('tenure_compliance_results{rule="mtu",severity="warning",result="fail"} 1');
 });
+
+test.for(["csv", "html"])("the server's %s file is that of the command", async (as) => {
+  const withoutTimes = (text: string): string => text.replace(/\d\d:\d\d:\d\d/gu, "").trimEnd();
+  const file = await site.api.getText("/compliance/file", { as, selector: "r1" });
+  expect(file).toContain("r1");
+  expect(withoutTimes(file)).toBe(withoutTimes((await tenure("anna", "compliance", "r1", "--as", as)).out));
+});

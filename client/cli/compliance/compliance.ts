@@ -7,12 +7,12 @@ import { printDocument } from "../output/terminal-text.ts";
 import { type RunningFlag, runningOption, runningQuery } from "../queries/running-option.ts";
 import { type FixFlags, fixFlags, planFix, refuseFixFlags } from "./fix.ts";
 import { reportText } from "./report-text.ts";
-import { driftLines, scopeLine, verdictLine } from "./wording.ts";
+import { driftLines, scopeLine, verdictLine } from "../../../contract/api/compliance/report/wording.ts";
 
 const DOCUMENTS = {
   csv: async () => (await import("./report-csv.ts")).reportCsv,
   junit: async () => (await import("./report-junit.ts")).reportJunit,
-  html: async () => (await import("./report-html.ts")).reportHtml,
+  html: async () => (await import("../../../contract/api/compliance/report/html.ts")).reportHtml,
 };
 
 interface ComplianceOptions extends AtRevisionOptions, RunningFlag, FixFlags {
@@ -55,8 +55,9 @@ export function addCompliance(program: Command, cli: CliRun): void {
       });
       if (as === "text") session.result(report, () => reportText(report));
       else {
-        printDocument(session.terminal, (await DOCUMENTS[as]())(report));
-        for (const line of [scopeLine(report), ...driftLines(report), verdictLine(report)]) session.remark(line);
+        printDocument(session.terminal, (await DOCUMENTS[as]())(report, session.zone()));
+        for (const line of [scopeLine(report, session.zone()), ...driftLines(report), verdictLine(report)])
+          session.remark(line);
       }
       return exitCodeOf(report);
     },

@@ -1,49 +1,7 @@
-/** One row for each violation, and one for each result without a violation. */
-import type { ComplianceReport, DeviceResultView, ViolationView } from "../../../contract/api/compliance/views.ts";
+import { reportSheet } from "../../../contract/api/compliance/report/sheet.ts";
+import type { ComplianceReport } from "../../../contract/api/compliance/views.ts";
 import { csv } from "../../../runtime/csv.ts";
-import { omittedText, originText } from "./wording.ts";
 
-const HEAD = [
-  ...["revision", "rule", "severity", "device", "drift", "result", "reason", "path", "value", "message", "owners"],
-  ...["introduced", "time", "plan", "author", "approvers", "origin", "waiver", "waiver_expires", "waiver_approvers"],
-];
-
-/** A report of running configuration has `read_at` in place of `drift`. */
-export function reportCsv({ revision, rules, drifted, unverified = [], reads }: ComplianceReport): string {
-  const drift = new Map([
-    ...unverified.map((name) => [name, "unknown"] as const),
-    ...drifted.map((name) => [name, "yes"] as const),
-  ]);
-  const rows = rules.flatMap(({ rule, results }) =>
-    results.flatMap((view) => {
-      const { device, result, reason = "", violations, omitted = 0, readAt = "" } = view;
-      const state = reads ? readAt : (drift.get(device) ?? "no");
-      const start = [String(revision), rule.name, rule.severity, device, state, result, reason];
-      const ends = [
-        ...violations.map((each) => violationCells(each, view)),
-        ...(omitted > 0 ? [["", "", omittedText(omitted)]] : []),
-      ];
-      return (ends.length === 0 ? [[]] : ends).map((end) => [...start, ...end]);
-    }),
-  );
-  return csv(
-    HEAD.map((name) => (reads && name === "drift" ? "read_at" : name)),
-    rows.map((row) => HEAD.map((_, column) => row[column] ?? "")),
-  );
-}
-
-function violationCells(violation: ViolationView, result: DeviceResultView): readonly string[] {
-  const { path, text, message, owners, introduced, waiver } = violation;
-  const { revision, time, plan, author, approvers } = introduced ?? {};
-  const origin = [revision?.toString(), time, plan, author, approvers?.join(", "), originText(violation, result)];
-  return [
-    path,
-    text,
-    message,
-    owners.join(", "),
-    ...origin,
-    waiver?.reason,
-    waiver?.expires,
-    waiver?.approvers?.join(", "),
-  ].map((cell) => cell ?? "");
+export function reportCsv(report: ComplianceReport, zone: string): string {
+  return csv(...reportSheet(report, zone));
 }

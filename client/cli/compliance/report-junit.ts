@@ -3,7 +3,8 @@ import type { ComplianceReport, DeviceResultView, RuleView } from "../../../cont
 import { readAgesText } from "../../../plan/text/read-ages.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 import { type JunitCase, junitXml } from "../output/junit.ts";
-import { verdictLine, violationLines } from "./wording.ts";
+import { verdictLine, violationLines } from "../../../contract/api/compliance/report/wording.ts";
+import { shownZone } from "../output/zone.ts";
 
 export function reportJunit(report: ComplianceReport): string {
   const cases = report.rules.flatMap(({ rule, results }) =>
@@ -12,7 +13,7 @@ export function reportJunit(report: ComplianceReport): string {
         suite: rule.name,
         name: each.device,
         outcome: outcomeOf(rule, each),
-        lines: violationLines(each),
+        lines: violationLines(each, shownZone()),
       }),
     ),
   );

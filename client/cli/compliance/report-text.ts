@@ -1,13 +1,14 @@
 import type { ComplianceReport } from "../../../contract/api/compliance/views.ts";
 import type { TextLine } from "../../../plan/review/review-text.ts";
-import * as words from "./wording.ts";
+import * as words from "../../../contract/api/compliance/report/wording.ts";
+import { shownZone } from "../output/zone.ts";
 
 export function reportText(report: ComplianceReport): readonly TextLine[] {
   const verdict = words.verdictLine(report);
   if (report.rules.length === 0)
     return [verdict, "To add a rule, put a kind: compliance document with: tenure service put FILE"];
   return [
-    words.scopeLine(report),
+    words.scopeLine(report, shownZone()),
     ...report.rules.flatMap(({ rule, counts, results }): readonly TextLine[] => [
       "",
       { style: "heading", text: `${rule.name} (${rule.severity}): ${words.countsText(counts)}` },
@@ -24,5 +25,8 @@ function groupLines(group: words.ResultGroup): readonly TextLine[] {
   const { device, result, reason } = group;
   const text = `  ${words.RESULT_WORDS[result].padEnd(16)}${device}${reason === undefined ? "" : `: ${reason}`}`;
   const style = result === "fail" ? "delete" : result === "unknown" ? "warning" : undefined;
-  return [style === undefined ? text : { style, text }, ...words.violationLines(group).map((line) => `    ${line}`)];
+  return [
+    style === undefined ? text : { style, text },
+    ...words.violationLines(group, shownZone()).map((line) => `    ${line}`),
+  ];
 }

@@ -6,17 +6,26 @@ import type { RouteTable } from "../route.ts";
 import { fixRequest } from "./requests.ts";
 import { complianceReport } from "./views.ts";
 
+const reportQuery = revisionQuery.extend({
+  selector: z.string().min(1).optional().describe("A device name or a selector. The default is all devices."),
+  running: runningFlag,
+  rule: z.string().min(1).optional(),
+});
+
 export const complianceRoutes = {
   "GET /v1/compliance": {
     role: "viewer",
     summary: "Check desired state or running configuration against the compliance rules",
-    query: revisionQuery.extend({
-      selector: z.string().min(1).optional().describe("A device name or a selector. The default is all devices."),
-      running: runningFlag,
-      rule: z.string().min(1).optional(),
+    query: reportQuery.extend({
       detail: z.enum(["all", "counts"]).default("all").describe("`counts` leaves `results` empty."),
     }),
     reply: complianceReport,
+  },
+  "GET /v1/compliance/file": {
+    role: "viewer",
+    summary: "Get the compliance report as CSV or HTML",
+    query: reportQuery.extend({ as: z.enum(["csv", "html"]).default("csv") }),
+    media: ["text/csv", "text/html"],
   },
   "POST /v1/compliance/:rule/fix": {
     role: "operator",

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { reportCsv } from "../../../client/cli/compliance/report-csv.ts";
-import { reportHtml } from "../../../client/cli/compliance/report-html.ts";
+import { reportHtml } from "../../../contract/api/compliance/report/html.ts";
 import { reportJunit } from "../../../client/cli/compliance/report-junit.ts";
 import { reportText } from "../../../client/cli/compliance/report-text.ts";
 import { linesText } from "../../../client/cli/output/terminal-text.ts";
@@ -70,12 +70,12 @@ test("the text has the worst results first, and the verdict last", () => {
 });
 
 test("the page says what was checked, and no text becomes markup", () => {
-  const page = reportHtml(reportWith('</td><script src="x">\u202e'));
+  const page = reportHtml(reportWith('</td><script src="x">\u202e'), "UTC");
   expect(page).toContain("Desired state of 6 devices at revision 7");
   expect(page).toContain("Drifted, so the running configuration differs: r3");
   expect(page).not.toMatch(/\u202e|<script/u);
   const tags = (html: string): unknown => html.match(/<[^>]*>/gu);
-  expect(tags(page)).toEqual(tags(reportHtml(reportWith("X"))));
+  expect(tags(page)).toEqual(tags(reportHtml(reportWith("X"), "UTC")));
 });
 
 test("JUnit has a failure, an error for unknown, and a skip", () => {
@@ -86,7 +86,7 @@ test("JUnit has a failure, an error for unknown, and a skip", () => {
 });
 
 test("CSV has a row for each violation and each other result, and no formula", () => {
-  const csv = reportCsv(reportWith("=1+1"));
+  const csv = reportCsv(reportWith("=1+1"), "UTC");
   expect(csv).not.toMatch(/(?:^|,)"?=/mu);
   expect(csv).toMatchInlineSnapshot(`
     "revision,rule,severity,device,drift,result,reason,path,value,message,owners,introduced,time,plan,author,approvers,origin,waiver,waiver_expires,waiver_approvers
@@ -118,11 +118,13 @@ test("each form of a report on running configuration gives the reads, and the pa
       },
     ],
   };
-  const page = reportHtml(report);
+  const page = reportHtml(report, "UTC");
   expect(page).toMatch(/Forbidden lines.*line vty \*.* transport input telnet/u);
   expect(page).toContain("<td>r2</td><td>3</td><td>2030-01-30 00:00:00Z</td><td>&#60;timeout&#62;</td>");
   expect(page).toContain("<td>r5</td><td></td><td>never</td>");
   expect(page + reportJunit(report)).not.toMatch(/desired state/iu);
   expect(reportJunit(report)).toMatch(/value="running configuration, oldest read .* a later read failed on r2"/u);
-  expect(reportCsv(report)).toMatch(/^revision,rule,severity,device,read_at,[^]*r2,2030\S+,pass[^]*r5,,unknown/u);
+  expect(reportCsv(report, "UTC")).toMatch(
+    /^revision,rule,severity,device,read_at,[^]*r2,2030\S+,pass[^]*r5,,unknown/u,
+  );
 });

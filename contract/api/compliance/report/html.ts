@@ -1,29 +1,28 @@
-import type {
-  ComplianceReport,
-  DeviceResultView,
-  RuleView,
-  ViolationView,
-} from "../../../contract/api/compliance/views.ts";
-import type { DeviceRead } from "../../../contract/api/queries/views.ts";
-import { waiverEnd } from "../../../services/documents/rules/rule-types.ts";
-import { timeText } from "../output/value-text.ts";
-import { type Html, html, page, row, table } from "../../../plan/text/html.ts";
+import type { ComplianceReport, DeviceResultView, RuleView, ViolationView } from "../views.ts";
+import type { DeviceRead } from "../../queries/views.ts";
+import { waiverEnd } from "../../../../services/documents/rules/rule-types.ts";
+import { timeIn } from "../../../../analysis/changes/report-wording.ts";
+import { type Html, html, page, row, table } from "../../../../plan/text/html.ts";
 import * as words from "./wording.ts";
-import { approvalText } from "../../../contract/attribution.ts";
+import { approvalText } from "../../../attribution.ts";
 
 type RuleReport = ComplianceReport["rules"][number];
 
-export function reportHtml(report: ComplianceReport): string {
+export function reportHtml(report: ComplianceReport, zone: string): string {
   const doubts = words.driftLines(report).concat(report.timeDoubt ?? []);
   const subject = report.reads ? "running configuration" : `revision ${String(report.revision)}`;
   const content = html`<h1>Compliance report</h1>
 <p class="verdict">${words.verdictLine(report)}</p>
-<p>${words.scopeLine(report)}${report.reads ? "" : " Desired state is the configuration that Tenure holds for each device."}
-Each result is that of one rule on one device. Waivers were checked for expiry at ${timeText(report.time)}.</p>
+<p>${words.scopeLine(report, zone)}${report.reads ? "" : " Desired state is the configuration that Tenure holds for each device."}
+Each result is that of one rule on one device. Waivers were checked for expiry at ${timeIn(zone, report.time)}.</p>
 ${doubts.map((line) => html`<p class="unknown">${line}</p>`)}
 ${table("Summary", ["Rule", "Severity", "Fail", "Unknown", "Pass", "Not applicable", "Waived violations"], report.rules.map(summaryRow))}
-${report.rules.map((each, index) => ruleSection(each, index, Date.parse(report.time)))}
-${table("Reads", ["Device", "Version", "Last read", "Error of a later read"], (report.reads ?? []).map(readRow))}`;
+${report.rules.map((each, index) => ruleSection(each, index, Date.parse(report.time), zone))}
+${table(
+  "Reads",
+  ["Device", "Version", "Last read", "Error of a later read"],
+  (report.reads ?? []).map((each) => readRow(each, zone)),
+)}`;
   return page(`Compliance report, ${subject}`, content);
 }
 
@@ -32,13 +31,13 @@ function summaryRow({ rule, counts }: RuleReport, index: number): Html {
   return row([html`<a href="#rule-${index}">${rule.name}</a>`, rule.severity, ...numbers]);
 }
 
-function readRow({ device, version, readAt, readError = "" }: DeviceRead): Html {
-  return row([device, version ?? "", readAt === undefined ? "never" : timeText(readAt), readError]);
+function readRow({ device, version, readAt, readError = "" }: DeviceRead, zone: string): Html {
+  return row([device, version ?? "", readAt === undefined ? "never" : timeIn(zone, readAt), readError]);
 }
 
-function ruleSection({ rule, results }: RuleReport, index: number, now: number): Html {
+function ruleSection({ rule, results }: RuleReport, index: number, now: number, zone: string): Html {
   const groups = words.resultGroups(results);
-  const violations = results.flatMap((result) => result.violations.map((each) => violationRow(result, each)));
+  const violations = results.flatMap((result) => result.violations.map((each) => violationRow(result, each, zone)));
   const waivers = rule.waivers.map(({ devices, path = "all", reason, expires, approvers }) =>
     row([
       devices.join("; "),
@@ -100,11 +99,11 @@ function resultRow({ device, result, reason, violations, omitted = 0 }: words.Re
   ]);
 }
 
-function violationRow(result: DeviceResultView, violation: ViolationView): Html {
+function violationRow(result: DeviceResultView, violation: ViolationView, zone: string): Html {
   const { path, message, owners, waiver } = violation;
   const details = [
     html`<p><code>${path}</code></p><p>${message}</p>`,
     ...(waiver === undefined ? [] : [html`<p><em>${words.waiverText(waiver)}</em></p>`]),
   ];
-  return row([result.device, html`${details}`, words.originText(violation, result), owners.join(", ") || "none"]);
+  return row([result.device, html`${details}`, words.originText(violation, result, zone), owners.join(", ") || "none"]);
 }

@@ -1,17 +1,11 @@
 /** The sentences that the forms of a compliance report share. */
-import type {
-  ComplianceCounts,
-  ComplianceReport,
-  DeviceResultView,
-  RuleView,
-  ViolationView,
-} from "../../../contract/api/compliance/views.ts";
-import { grouped } from "../../../model/grouped.ts";
-import { deviceRanges } from "../../../plan/review/device-ranges.ts";
-import { failedDevices, readAgesText } from "../../../plan/text/read-ages.ts";
-import { counted } from "../../../plan/text/value-text.ts";
-import { timeText } from "../output/value-text.ts";
-import { approvalText, peopleText } from "../../../contract/attribution.ts";
+import type { ComplianceCounts, ComplianceReport, DeviceResultView, RuleView, ViolationView } from "../views.ts";
+import { grouped } from "../../../../model/grouped.ts";
+import { deviceRanges } from "../../../../plan/review/device-ranges.ts";
+import { failedDevices, readAgesText } from "../../../../plan/text/read-ages.ts";
+import { counted } from "../../../../plan/text/value-text.ts";
+import { timeIn } from "../../../../analysis/changes/report-wording.ts";
+import { approvalText, peopleText } from "../../../attribution.ts";
 
 export const RESULT_WORDS = { pass: "pass", fail: "fail", "not-applicable": "not applicable", unknown: "unknown" };
 
@@ -27,14 +21,17 @@ export function oneLine(text: string): string {
     .join(" ");
 }
 
-export function scopeLine({ revision, revisionTime, selector, devices, reads }: ComplianceReport): string {
+export function scopeLine(
+  { revision, revisionTime, selector, devices, reads }: ComplianceReport,
+  zone: string,
+): string {
   const scope = [
     ...(devices === undefined ? [] : [` of ${counted(devices, "device")}`]),
     ...(selector === undefined ? [] : [` (${selector})`]),
   ];
   if (reads !== undefined)
     return `Running configuration${scope.join("")}, ${readAgesText(reads)}; rules of revision ${String(revision)}.`;
-  const time = revisionTime === undefined ? "" : ` (${timeText(revisionTime)})`;
+  const time = revisionTime === undefined ? "" : ` (${timeIn(zone, revisionTime)})`;
   return `Desired state${scope.join("")} at revision ${String(revision)}${time}. No device was read.`;
 }
 
@@ -68,15 +65,16 @@ export function countsText({ pass, fail, notApplicable, unknown, waived }: Compl
 export function originText(
   { introduced, untraced }: ViolationView,
   { version, readAt }: Pick<DeviceResultView, "version" | "readAt">,
+  zone: string,
 ): string {
-  if (readAt !== undefined) return `in version ${String(version)}, last read ${timeText(readAt)}`;
+  if (readAt !== undefined) return `in version ${String(version)}, last read ${timeIn(zone, readAt)}`;
   if (introduced === undefined) {
     if (untraced === undefined) return "origin unknown";
     return `present since revision ${String(untraced.since)} or earlier; ${UNTRACED[untraced.reason]}`;
   }
   const { revision, time, cause, plan, author, agent, requestedBy, title, approvers, beforeRule } = introduced;
   return [
-    `introduced in revision ${String(revision)}${time === undefined ? "" : ` (${timeText(time)})`}`,
+    `introduced in revision ${String(revision)}${time === undefined ? "" : ` (${timeIn(zone, time)})`}`,
     plan === undefined ? cause : `plan ${plan}`,
     title && JSON.stringify(title),
     author && `author ${peopleText(author, { requestedBy, agent })}`,
@@ -102,12 +100,12 @@ export function waiverText({ reason, expires, approvers }: RuleView["waivers"][n
 }
 
 /** Each violation with its details, indented. */
-export function violationLines(result: DeviceResultView): readonly string[] {
+export function violationLines(result: DeviceResultView, zone: string): readonly string[] {
   const { violations, omitted = 0 } = result;
   return [
     ...violations.flatMap((each) => [
       `${each.path}: ${each.message}`,
-      `  ${originText(each, result)}; ${ownersText(each)}`,
+      `  ${originText(each, result, zone)}; ${ownersText(each)}`,
       ...(each.waiver === undefined ? [] : [`  ${waiverText(each.waiver)}`]),
     ]),
     ...(omitted > 0 ? [omittedText(omitted)] : []),
