@@ -60,6 +60,11 @@ export function broadSecretStart(line: string, above: readonly string[]): number
   return UNMARKED.exec(line)?.[0].length;
 }
 
+/** Whether the word is a keyword for a secret in any context. */
+export function isSecretKeyword(word: string): boolean {
+  return [KEYWORD, STRONG_STEM, SNMP_COMMUNITY].some((test) => test.test(word));
+}
+
 type Introduces = (word: string) => boolean;
 
 /** Which words of this line have a secret after them. */

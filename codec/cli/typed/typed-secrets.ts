@@ -29,7 +29,12 @@ export function withoutSecret(text: string, state: CliState): string {
 
 /** Without a pattern, such a line would be stored with a readable secret. */
 export function abbreviatesSecretKeyword(text: string): boolean {
-  return !FREE_TEXT.test(text) && firstEnd(ABBREVIATIONS, text) < (secretStart(text) ?? Infinity);
+  return abbreviationEnd(text) < (secretStart(text) ?? Infinity);
+}
+
+/** The end of the first abbreviated keyword that has a secret after it. Infinity if there is none. */
+export function abbreviationEnd(text: string): number {
+  return FREE_TEXT.test(text) ? Infinity : firstEnd(ABBREVIATIONS, text);
 }
 
 /** Infinity if none matches. */
