@@ -45,6 +45,8 @@ export interface ReadDataOptions {
   /** Present for data from a device: faulty nodes become unmanaged. */
   readonly scope?: ReadScope;
   readonly encoding?: EncodingRules;
+  /** For a text that a person wrote, whose unmanaged nodes become errors later. */
+  readonly keepsPositions?: true;
 }
 
 /** How one device family encodes its data. */
@@ -115,6 +117,12 @@ export class TreeAssembler {
     const isWholeTree = problem.place === this.root && problem.below === undefined;
     if (this.tolerates(reason) && !isWholeTree) this.#log.unmanaged(reason, problem);
     else this.#findings.error({ ...problem, source: this.#locate(mark) });
+    this.#keepPosition(problem, mark);
+  }
+
+  #keepPosition(node: Pick<Problem, "place" | "below" | "message">, mark: TextMark): void {
+    const source = this.#options.keepsPositions && this.#locate(mark);
+    if (source !== undefined) this.#log.position(node, source);
   }
 
   tolerates(reason: UnmanagedReason): boolean {
@@ -194,7 +202,7 @@ export class TreeAssembler {
   }
 
   /** Is the node left out unread? One that the scope excludes is recorded as unmanaged. */
-  skips(parent: DataPlace | undefined, schema: DataSchemaNode): boolean {
+  skips(parent: DataPlace | undefined, schema: DataSchemaNode, mark: TextMark): boolean {
     if (!schema.config) {
       if (this.#options.nodes === "all") return false;
       this.#skippedState += 1;
@@ -202,7 +210,9 @@ export class TreeAssembler {
     }
     const exclusion = this.#options.scope?.exclusionOf(schema);
     if (exclusion === undefined) return false;
-    this.#log.unmanaged(exclusion.reason, { message: exclusion.message, place: namePlace(parent, schema) });
+    const node = { message: exclusion.message, place: namePlace(parent, schema) };
+    this.#log.unmanaged(exclusion.reason, node);
+    this.#keepPosition(node, mark);
     return true;
   }
 
@@ -225,6 +235,7 @@ export class TreeAssembler {
     } else {
       const problem = { code: "attribute-ignored", message: `annotation ${name} is ignored`, place } as const;
       if (/\b(?:operation|insert|tags|delete|replace|rename)$/u.test(name)) this.#log.ignoredEdit(problem);
+      this.#keepPosition(problem, mark);
       if (this.#options.scope !== undefined) this.#log.warn(problem.code, problem);
       else if (!this.#warnedAnnotations.has(name)) this.#findings.warn({ ...problem, source: this.#locate(mark) });
       this.#warnedAnnotations.add(name);

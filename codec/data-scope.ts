@@ -1,4 +1,5 @@
 /** Tolerant reading: the rules that make a node unmanaged instead of an error, and the record of such nodes. */
+import type { SourcePosition } from "../model/diagnostic.ts";
 import { compareText } from "../model/compare-text.ts";
 import type { DataSchemaNode } from "../model/schema.ts";
 import type { DataTree } from "../model/tree.ts";
@@ -23,6 +24,8 @@ export interface ReadTree extends DataTree {
   readonly readWarnings?: readonly ReadWarning[];
   /** The path of the first node with an ignored annotation that asks for an edit, such as `operation`. */
   readonly ignoredEdit?: string;
+  /** With `keepsPositions`, by path: where the text first has that node, and each excluded or deactivated one. */
+  readonly positions?: ReadonlyMap<string, SourcePosition>;
   /** Absent if no unmanaged node was read. */
   readonly unmanagedContent?: UnmanagedContent;
   /** The dropped annotations of top-level nodes, as `NAME=VALUE` lines. */
@@ -40,6 +43,7 @@ export class ScopeLog {
   readonly #unmanaged: (Located & { readonly reason: UnmanagedReason })[] = [];
   readonly #warnings = new Map<string, Located & { readonly code: string; count: number }>();
   readonly #texts: (Pick<Located, "place" | "below"> & { readonly text: string; readonly mayBeState: boolean })[] = [];
+  readonly #positions: (Located & { readonly source: SourcePosition })[] = [];
   #remarks = "";
 
   /** Keeps the content of a node that the tree does not get. The schema does not say whether an unknown node is state. */
@@ -69,11 +73,17 @@ export class ScopeLog {
     this.#ignoredEdit ??= node;
   }
 
+  position(node: Located, source: SourcePosition): void {
+    this.#positions.push({ ...node, source });
+  }
+
   /** Removes the unmanaged nodes from the tree and lists the outermost ones, sorted by path. */
   finish(tree: DataTree, { hasState }: { readonly hasState: boolean }): ReadTree {
     const all = this.#unmanaged.map((each) => ({ ...located(each), reason: each.reason }));
     const index = new UnmanagedIndex(all);
+    const positions = new Map([...this.#positions].reverse().map((each) => [located(each).path, each.source]));
     return {
+      ...(positions.size > 0 && { positions }),
       ...index.prune(tree),
       ...(all.length > 0 && { unmanagedContent: this.#content(tree, all, hasState) }),
       ...(this.#remarks !== "" && { remarks: this.#remarks }),

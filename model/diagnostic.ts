@@ -39,6 +39,8 @@ export interface Diagnostic<Code extends string = string> {
   readonly invalidField?: { readonly path: string; readonly problem: string };
   /** The value that a YANG type rejected. Absent if it is long or secret. */
   readonly invalidValue?: string;
+  /** A reason code, where `code` covers several causes. */
+  readonly reason?: string;
 }
 
 /** The outcome of reading something: a value, or at least one error. Warnings may accompany both. */

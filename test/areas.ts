@@ -165,7 +165,7 @@ export const AREAS: readonly Area[] = [
     tests: [
       ...tests("integration/cli/campus", "*"),
       ...tests("pipeline", "campus-tickets cli-backups cli-devices cli-order cli-secrets dialect-change ios-reverts"),
-      ...tests("pipeline", "port-test restore"),
+      ...tests("pipeline", "port-test preview-review restore"),
       ...tests("faults", "cli-*"),
       ...tests("model", "cli-lines"),
       ...tests("property/cli", "short-negations"),

@@ -1,5 +1,7 @@
 import type { FastifyInstance } from "fastify";
+import { forbidden } from "../../server/base/identity/caller.ts";
 import { submitEdit } from "../../server/delivery/changes/edit.ts";
+import { previewReview } from "../../server/delivery/changes/preview-review.ts";
 import { submitRestore } from "../../server/delivery/changes/restore-version.ts";
 import { submitRollback } from "../../server/delivery/changes/rollback.ts";
 import { waitForSubmission } from "../../server/delivery/changes/submission-state.ts";
@@ -22,4 +24,9 @@ export function addChangeRoutes(app: FastifyInstance, context: RequestContext): 
   route(app, "GET /v1/submissions/:submission", ({ params, query }) =>
     waitForSubmission(context, params.submission, query.wait),
   );
+  route(app, "GET /v1/submissions/:submission/review", ({ params, query, request }) => {
+    // The secrets in an agent's replies are looked up by plan, and a preview has none.
+    if (callerOf(request).agent !== undefined) throw forbidden("an agent cannot read the review of a preview");
+    return previewReview(context, params.submission, query);
+  });
 }

@@ -126,7 +126,7 @@ class JsonDataReader {
         continue;
       }
       const schema = known?.schema ?? this.#schemaOf(cursor, parent, name);
-      if (schema === undefined || (known === undefined && this.#assembler.skips(parent, schema))) {
+      if (schema === undefined || (known === undefined && this.#assembler.skips(parent, schema, cursor.nameMark()))) {
         this.#leaveOut(cursor.value(), parent, schema, name);
         continue;
       }

@@ -100,7 +100,8 @@ class Reading {
   run(command: Command): void {
     this.#isEmpty = false;
     // A path inside an excluded list may hold a secret, so not even a mistake in it is reported.
-    if (stepsTo(command.step).some(({ parent, schema }) => this.#assembler.skips(parent, schema))) return;
+    if (stepsTo(command.step).some(({ parent, schema }) => this.#assembler.skips(parent, schema, command.offset)))
+      return;
     if (command.verb === "misfit") {
       this.#misfits.set(command.offset, command);
       return;

@@ -177,7 +177,7 @@ export class XmlDataReader implements XmlHandler {
         this.#refuseEdit(start, { place: this.#parent, below: this.#nameOf(start) }, end);
       }
       if (isIgnored) this.#passedOver = 1;
-      else if (schema === undefined || this.#assembler.skips(this.#parent, schema)) this.#leaveOut(schema, start);
+      else if (schema === undefined || this.#assembler.skips(this.#parent, schema, end)) this.#leaveOut(schema, start);
       else this.#openNode(schema, start, end);
     }
   }

@@ -44,6 +44,7 @@ export const diagnostic = schemaOf<
       .string()
       .optional()
       .describe("The value that a YANG type rejected. Absent if it is long or secret."),
+    reason: z.string().optional().describe("A reason code, where `code` covers several causes."),
     offset: z.int().optional().describe("The position of the error in a path, in UTF-16 units from 0."),
     path: z.string().optional().describe("This and the following fields belong to findings of YANG validation."),
     schemaPath: z.string().optional(),

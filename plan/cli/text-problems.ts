@@ -21,6 +21,7 @@ import { type Diagnostic, formatPlace } from "../../model/diagnostic.ts";
 import { formatInstancePath } from "../../model/path.ts";
 import { type Steps, mapInSteps } from "../../model/steps.ts";
 import type { DataTree } from "../../model/tree.ts";
+import type { ReasonCode } from "../review/reason.ts";
 import { type CommandDiagnosticCode, commandsBetween } from "./commands.ts";
 import { characterProblem } from "./edit-problems.ts";
 import { allLines, quotedLine, shownLine } from "./placed-lines.ts";
@@ -55,13 +56,18 @@ export function* textProblems(
   const all = [
     ...refused.flat(),
     ...typing.misses.flatMap((each) => shortNegation(each) ?? []),
-    ...mistyped.flat(),
+    ...mistyped.flat().map(asUnmatched),
     ...added.flatMap((each) => unsendableText(dialect, each) ?? []),
     ...(present === undefined || !isPlanned ? [] : yield* plannerProblems(dialect, present, typing.state, added)),
-    ...unmatched,
+    ...unmatched.map(asUnmatched),
   ];
   const byNumber = new Map(all.reverse().map((each) => [each.number, each]));
   return [...byNumber.values()].sort((a, b) => a.number - b.number);
+}
+
+/** The permission for lines without a pattern lifts it. */
+function asUnmatched(problem: LineProblem): LineProblem {
+  return { ...problem, reason: "unmatched-lines" satisfies ReasonCode };
 }
 
 interface AddedLine extends TypedLine {

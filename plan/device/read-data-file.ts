@@ -106,7 +106,7 @@ function readXmlNodes(schema: Schema, text: string, reading: Reading): Result<Re
   return several.diagnostics[0]?.code === "xml-syntax" ? document : unshifted(several.diagnostics);
 }
 
-export type FileReading = Pick<ReadDataOptions, "nodes" | "encoding"> &
+export type FileReading = Pick<ReadDataOptions, "nodes" | "encoding" | "keepsPositions"> &
   Partial<Pick<ReadDataOptions, "defaultsMode">> & {
     readonly format: "xml" | "json" | "cli";
     /** Keeps the lines of CLI text that state a default. */
@@ -125,9 +125,16 @@ const DEACTIVATED_ONLY: ReadScope = {
 
 export function readingOf(
   { name }: TextFile,
-  { nodes, defaultsMode = "report-all-tagged", profile, role, encoding }: FileReading,
+  { nodes, defaultsMode = "report-all-tagged", profile, role, encoding, keepsPositions }: FileReading,
 ): Reading {
-  const strict: Reading = { unknown: "error", nodes, defaultsMode, source: name, ...(encoding && { encoding }) };
+  const strict: Reading = {
+    unknown: "error",
+    nodes,
+    defaultsMode,
+    source: name,
+    ...(encoding && { encoding }),
+    ...(keepsPositions && { keepsPositions }),
+  };
   if (profile === undefined) return role === "observed" ? { ...strict, scope: DEACTIVATED_ONLY } : strict;
   return role === "desired"
     ? { ...strict, encoding: profile }

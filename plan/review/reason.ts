@@ -57,6 +57,8 @@ export const REASON_CODES = [
   // Details of an error whose own code covers several causes.
   "invalid-time",
   "status-not-set",
+  "management-path",
+  "unmatched-lines",
   // Placeholders.
   "omitted",
   "other",

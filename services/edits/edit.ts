@@ -29,6 +29,8 @@ export interface LoadEdit {
   readonly replace?: readonly string[] | undefined;
   /** The plan has no permission for CLI lines without a pattern. */
   readonly refusesUnmatched?: true;
+  /** They are refused at their line on every device, not only where no rollback timer is possible. */
+  readonly isStrict?: true;
   /** It is recorded without a plan, and without that permission. */
   readonly refusesUnpredicted?: true;
 }

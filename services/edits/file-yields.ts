@@ -3,7 +3,15 @@ import { looksLikeXml } from "../../codec/input/saved-session.ts";
 import { withoutTerminalLines } from "../../codec/input/terminal-capture.ts";
 import { itemsOf } from "../../codec/items.ts";
 import { readYamlDocument, type PositionedEntry } from "../../codec/yaml/read-yaml.ts";
-import { type Diagnostic, type Result, allOk, failure, mapOk, ok } from "../../model/diagnostic.ts";
+import {
+  type Diagnostic,
+  type Result,
+  type SourcePosition,
+  allOk,
+  failure,
+  mapOk,
+  ok,
+} from "../../model/diagnostic.ts";
 import { type Item, isConfigured } from "../../model/item.ts";
 import { formatInstancePath, isInSubtree } from "../../model/path.ts";
 import { parseInstancePath } from "../../model/paths/parse-path.ts";
@@ -55,7 +63,7 @@ export function* fileYields(load: LoadEdit, base: YieldBase, target: EditTarget)
 }
 
 function* readFile(
-  { file, replace = [], refusesUnmatched }: LoadEdit,
+  { file, replace = [], refusesUnmatched, isStrict }: LoadEdit,
   base: YieldBase,
   target: EditTarget,
 ): Steps<Result<FileYields>> {
@@ -63,7 +71,7 @@ function* readFile(
   const dialect = isYaml ? undefined : dialectOf(target.schema);
   if (dialect !== undefined && isCliText(file.text)) {
     // Whether another device has a rollback timer shows only when it is planned.
-    const unknownLines = refusesUnmatched && target.profile.shell?.write === "terminal" ? "all" : "none";
+    const unknownLines = refusesUnmatched && (isStrict || target.profile.shell?.write === "terminal") ? "all" : "none";
     return yield* loadedLines(dialect, { file, base, replaced: replace, unknownLines }, target);
   }
   const syntax = isYaml ? undefined : setSyntaxFor(target.schema, file.text);
@@ -98,7 +106,12 @@ function withModule(member: PositionedEntry, { schema, desired }: EditTarget): P
 }
 
 function strictReading(format: FileReading["format"], { profile }: EditTarget): FileReading {
-  return { format, nodes: "config", profile: { ...profile, unknownNodes: "error", invalidValues: "error" } };
+  return {
+    format,
+    nodes: "config",
+    keepsPositions: true,
+    profile: { ...profile, unknownNodes: "error", invalidValues: "error" },
+  };
 }
 
 function treeYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget): Result<FileYields> {
@@ -127,25 +140,26 @@ function loadableItems(
   base: YieldBase,
   target: EditTarget,
 ): Result<{ readonly items: readonly Item[]; readonly skipped: readonly string[] }> {
-  const { unmanaged = [], ignoredEdit } = tree;
+  const { unmanaged = [], ignoredEdit, positions } = tree;
+  const positionOf = (path: string): SourcePosition => positions?.get(path) ?? base.writer;
   // Ignoring `operation="delete"`, or the `delete="delete"` of Junos, would create the node.
   if (ignoredEdit !== undefined)
     return failure([
       ruleProblem(
         "rule-value",
         `${ignoredEdit} has an edit attribute, which load does not apply`,
-        base.writer,
+        positionOf(ignoredEdit),
         "plain configuration; use --replace or tenure delete",
       ),
     ]);
-  if (unmanaged.length > 0) return failure(unmanaged.map((node) => unloadable(node, base, target)));
+  if (unmanaged.length > 0) return failure(unmanaged.map((node) => unloadable(node, positionOf(node.path), target)));
   const { profile } = target;
   const skipped: string[] = [];
   const items = itemsOf(withoutVolatile(tree, profile.quirks, (path) => skipped.push(formatInstancePath(path))));
   return ok({ items, skipped });
 }
 
-function unloadable({ path, reason, message }: UnmanagedNode, { writer }: YieldBase, target: EditTarget): Diagnostic {
+function unloadable({ path, reason, message }: UnmanagedNode, writer: SourcePosition, target: EditTarget): Diagnostic {
   if (reason !== "deactivated")
     return ruleProblem("rule-not-writable", `${path} is unmanaged: ${message}`, writer, "a file without this node");
   const parsed = parseInstancePath(target.schema, path);

@@ -3,6 +3,7 @@ import { mkdtemp, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import type { StartedSubmission } from "../../contract/api/common.ts";
 import { routes } from "../../contract/api/routes.ts";
 import { readApiAccess } from "../../runtime/api/api-access.ts";
 import type { Simulator } from "../../simulator/simulator.ts";
@@ -174,6 +175,15 @@ test("case 384: no GET route shows a viewer a secret", async () => {
     await site.api.post("/users", { name, ...roles });
     tokens[name] = (await site.api.post<{ token: string }>("/tokens", { user: name })).token;
   }
+  const edit = { kind: "set", path: "/box:box/user[name='first']/word", value: "kestrel-77" };
+  const previewed = await site.api.post<StartedSubmission>("/edits", {
+    devices: ["r1"],
+    edit,
+    mode: "preview",
+    review: true,
+  });
+  await site.submitted(previewed);
+  submissions.push(previewed.submission);
   const digests = (await storedFiles("documents")).map((path) => path.slice(-65).replace("/", ""));
   const values: Record<string, readonly string[]> = {
     digest: digests,
@@ -198,6 +208,7 @@ test("case 384: no GET route shows a viewer a secret", async () => {
     "/v1/query": ["selector=r1&path=/box:box/user"],
     "/v1/change-report": ["since=-7d"],
     "/v1/change-report/file": ["since=-7d&as=csv", "since=-7d&as=html"],
+    "/v1/compliance/file": ["as=html"],
     "/v1/search": ["text=estrel", "text=login", "text=word"],
   };
   const expand = (url: string): readonly string[] => {

@@ -17,6 +17,8 @@ export interface LineProblem {
   readonly number: number;
   readonly message: string;
   readonly remedy?: string | undefined;
+  /** As in a diagnostic. */
+  readonly reason?: string;
 }
 
 const SHOWN_FORMS = 3;
@@ -30,10 +32,14 @@ export function problemAt({ line, before }: TypedLine, reason: string, remedy?: 
 /** `start` is the position of the first row. */
 export function problemDiagnostic(
   start: Pick<SourcePosition, "source" | "line">,
-  { number, message, remedy }: LineProblem,
+  { number, message, remedy, reason }: LineProblem,
 ): Diagnostic {
   const position = { source: start.source, line: start.line + number - 1, column: 1 };
-  return { ...sourceError<CliDiagnosticCode>("cli-text", message, position), ...(remedy !== undefined && { remedy }) };
+  return {
+    ...sourceError<CliDiagnosticCode>("cli-text", message, position),
+    ...(remedy !== undefined && { remedy }),
+    ...(reason !== undefined && { reason }),
+  };
 }
 
 export function refusalProblem(dialect: Dialect, typed: TypedLine): LineProblem | undefined {

@@ -77,9 +77,15 @@ export const rollbackRequest = z.strictObject({
 });
 export type RollbackRequest = Output<typeof rollbackRequest>;
 
+const review = z
+  .literal(true)
+  .optional()
+  .describe("With `preview`: also read the devices, and give the submission the review that its plan would have.");
+
 export const restoreRequest = z.strictObject({
   version: z.number().int().min(1).describe("A version of the device's running configuration."),
   mode: changeOptionsShape.mode,
+  review,
   ...permissionsShape,
 });
 export type RestoreRequest = Output<typeof restoreRequest>;
@@ -122,7 +128,7 @@ const edit = z.discriminatedUnion("kind", [
   }),
 ]);
 
-export const editRequest = z.strictObject({ devices: z.array(text).min(1), edit, ...changeOptionsShape });
+export const editRequest = z.strictObject({ devices: z.array(text).min(1), edit, review, ...changeOptionsShape });
 export type EditRequest = Output<typeof editRequest>;
 
 /** The violations that the fix of a compliance rule corrects. */

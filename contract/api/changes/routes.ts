@@ -1,7 +1,8 @@
 import { startedSubmission, waitQuery } from "../common.ts";
+import { reviewQuery } from "../plans/requests.ts";
 import type { RouteTable } from "../route.ts";
 import { agentPlanRequest, decommissionRequest, editRequest, restoreRequest, rollbackRequest } from "./requests.ts";
-import { submissionView } from "./views.ts";
+import { previewReview, submissionView } from "./views.ts";
 
 export const changeRoutes = {
   "POST /v1/edits": {
@@ -51,5 +52,13 @@ export const changeRoutes = {
     summary: "Get the state of a submission",
     query: waitQuery,
     reply: submissionView,
+  },
+  "GET /v1/submissions/:submission/review": {
+    role: "viewer",
+    summary: "Get one page of the review of a preview",
+    description:
+      "Status 404 with `no-review` unless the submission asked for `review` and is `compiled`. Not for agents.",
+    query: reviewQuery,
+    reply: previewReview,
   },
 } as const satisfies RouteTable;

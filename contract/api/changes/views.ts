@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { errorBody, runningShape } from "../common.ts";
-import { planDetail } from "../plans/views.ts";
+import { errorBody, runningShape, strings } from "../common.ts";
+import { planDetail, planReviewPage } from "../plans/views.ts";
 import type { Output } from "../schema.ts";
 import { reasonList } from "../reasons.ts";
 
@@ -26,3 +26,12 @@ export const submissionView = z
   ])
   .meta({ id: "Submission" });
 export type SubmissionView = Output<typeof submissionView>;
+
+export const previewReview = planReviewPage
+  .extend({
+    cautions: strings.describe("Further warnings: skipped lines, obstacles, and approved changes that it affects."),
+    isEmpty: z.boolean().describe("It changes neither a device nor desired state."),
+    leavesDrift: z.boolean().describe("A device has other drift, which `includeDrift` would correct."),
+  })
+  .meta({ id: "PreviewReview" });
+export type PreviewReview = Output<typeof previewReview>;

@@ -1,3 +1,4 @@
+import { isUnrelatedDrift } from "../../../plan/finding.ts";
 import type { PlanHeader, PlanSection } from "../../../plan/documents/plan-document.ts";
 import { parseHeaderDocument } from "../../../plan/documents/read-document.ts";
 import { must } from "../../../graph/documents/typed-documents.ts";
@@ -48,6 +49,7 @@ export interface SectionFacts extends SectionCounts, Pick<PlanSection, "moduleSe
   /** The parts of management access that planning did not find in the configuration. */
   readonly unidentified: readonly string[];
   readonly hasUnknownEffects: boolean;
+  readonly leavesDrift: boolean;
 }
 
 const FACTS: CacheKind<SectionFacts> = { name: "section-facts", bytes: () => 1000 };
@@ -60,6 +62,7 @@ export function sectionFacts({ store, caches }: CacheContext, digest: string): P
       each.kind === "management-path-unknown" ? each.missing : [],
     );
     const hasUnknownEffects = section.effects?.some(({ kind }) => kind === "unknown") === true;
-    return { ...countSection(section), moduleSet: section.moduleSet, unidentified, hasUnknownEffects };
+    const leavesDrift = section.findings.some(isUnrelatedDrift);
+    return { ...countSection(section), moduleSet: section.moduleSet, unidentified, hasUnknownEffects, leavesDrift };
   });
 }

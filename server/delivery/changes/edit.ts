@@ -23,17 +23,17 @@ import { type Notice, asNotices } from "../../base/stored/notices.ts";
 import { compileRestore } from "./restore-version.ts";
 import { type StoredEdit, storeEdit } from "../../base/stored/stored-edit.ts";
 import { findDevices } from "../../inventory/devices/find-device.ts";
-import { type ChangeContext, type ChangeRequest, startChange } from "./start-change.ts";
+import { type ChangeContext, type ChangeRequest, draftFor, startChange } from "./start-change.ts";
 import type { ProposalRequest } from "../../../contract/activities/plan.ts";
 import { hasIdentities } from "../../../codec/cli/line-identity.ts";
 
 export async function submitEdit(
   context: ChangeContext,
-  { devices, edit, ...change }: EditRequest,
+  { devices, edit, review, ...change }: EditRequest,
   actor: string,
 ): Promise<StartedSubmission> {
   const ids = (await findDevices(context.store, devices)).map(({ id }) => id);
-  return startEdit(context, { ids, edit }, { change, actor });
+  return startEdit(context, { ids, edit }, { change, actor, draft: draftFor(review, change) });
 }
 
 export async function startEdit(
@@ -41,13 +41,14 @@ export async function startEdit(
   { ids, edit }: { readonly ids: readonly string[]; readonly edit: Edit },
   request: ChangeRequest,
 ): Promise<StartedSubmission> {
-  const document = await storeEdit(context.store, ids, withRefusals(edit, request.change));
+  const document = await storeEdit(context.store, ids, withRefusals(edit, request));
   return startChange(context, { kind: "edit", document }, request);
 }
 
-function withRefusals(edit: Edit, { mode, unmatchedLines }: ChangeRequest["change"]): Edit {
+function withRefusals(edit: Edit, { change: { mode, unmatchedLines }, draft }: ChangeRequest): Edit {
   if ((edit.kind !== "load" && edit.kind !== "fix") || unmatchedLines !== undefined) return edit;
   if (mode === "record") return { ...edit, refusesUnpredicted: true };
+  if (draft && edit.kind === "load") return { ...edit, refusesUnmatched: true, isStrict: true };
   return mode === "plan" ? { ...edit, refusesUnmatched: true } : edit;
 }
 

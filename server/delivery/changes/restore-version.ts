@@ -18,7 +18,7 @@ import { versionTree } from "../../inventory/running/version-tree.ts";
 import { findVersion } from "../../inventory/running/versions.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
 import { findDevice } from "../../inventory/devices/find-device.ts";
-import { type ChangeContext, startChange } from "./start-change.ts";
+import { type ChangeContext, draftFor, startChange } from "./start-change.ts";
 import { storeEdit } from "../../base/stored/stored-edit.ts";
 
 export interface CompiledRestore {
@@ -32,7 +32,7 @@ const NAMED_NODES = 20;
 export async function submitRestore(
   context: ChangeContext,
   idOrName: string,
-  { version, ...options }: RestoreRequest,
+  { version, review, ...options }: RestoreRequest,
   actor: string,
 ): Promise<StartedSubmission> {
   const { store } = context;
@@ -40,7 +40,7 @@ export async function submitRestore(
   const document = await storeEdit(store, [device.id], { kind: "restore", version });
   const title = options.title ?? `restore version ${String(version)} of ${device.name}`;
   const change = { ...options, title, includeDrift: "include" } as const;
-  return startChange(context, { kind: "edit", document }, { change, actor });
+  return startChange(context, { kind: "edit", document }, { change, actor, draft: draftFor(review, change) });
 }
 
 /** Desired state becomes what an import of that read would make it, so a secret or default that is unchanged stays as written. */

@@ -105,6 +105,12 @@ export async function startChange(
   return { ...ids, run };
 }
 
+/** A preview has a review only if its plan is drafted. */
+export function draftFor(review: true | undefined, { mode }: Pick<ChangeOptions, "mode">): true | undefined {
+  if (review && mode !== "preview") throw badRequest("review needs the mode preview; a plan has its own review");
+  return review;
+}
+
 function refuseApplyOptions(change: ChangeOptions): void {
   if (change.checks !== undefined)
     throw badRequest("--record writes to no device, so it cannot run health checks; give them to the later plan");

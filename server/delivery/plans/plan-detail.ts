@@ -190,7 +190,10 @@ async function remarksOn(
   };
 }
 
-async function transportRemarks(store: GraphStore, written: readonly SectionCounts[]): Promise<readonly string[]> {
+export async function transportRemarks(
+  store: GraphStore,
+  written: readonly SectionCounts[],
+): Promise<readonly string[]> {
   const ids = new Set(written.map(({ device }) => device));
   const devices = (await store.devices()).filter(({ id }) => ids.has(id));
   return WEAK_TRANSPORTS.flatMap(([mode, text]) => {

@@ -39,8 +39,16 @@ const REVIEWS: CacheKind<PreparedReview> = {
 
 export async function reviewPage(context: ServerContext, plan: string, query: ReviewQuery): Promise<PlanReviewPage> {
   const record = (await findPlan(context.store, plan)).plan;
-  const { digest } = record;
   const { reverts } = await planSubject(context, record);
+  return headerReviewPage(context, { digest: record.digest, reverts }, query);
+}
+
+/** It needs only the plan's documents, which a preview has too. */
+export async function headerReviewPage(
+  context: ServerContext,
+  { digest, reverts }: { readonly digest: string; readonly reverts?: string | undefined },
+  query: ReviewQuery,
+): Promise<PlanReviewPage> {
   const { forms, warnings, breaks, totals, summary, ...review } = await reviewOf(context, digest, reverts);
   const form = forms[query.form];
   const rows = query.find === "" ? form.rows : findRows(forms.full.blocks, query.find);

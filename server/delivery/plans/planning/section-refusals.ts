@@ -1,4 +1,6 @@
 /** Guards that read only a plan's sections and options. Neither can change, so they are asked once. */
+import { FailureType } from "../../../../contract/failure.ts";
+import { type ReasonCode, fewReasons } from "../../../../plan/review/reason.ts";
 import { testRefusal } from "../../../../plan/device-test/terms.ts";
 import { unguardedManagementRefusal } from "../../../../plan/text/write-text.ts";
 import { computedEffects } from "../../../../plan/documents/plan-document.ts";
@@ -40,7 +42,8 @@ export function refuseUnmatchedLines({ request, sections }: PlannedChange): void
   const [first, ...others] = diagnostics;
   if (first === undefined) return;
   const more = others.length === 0 ? "" : ` (and ${String(others.length)} more)`;
-  throw new RefusedError(
+  throw withoutPermission(
+    "unmatched-lines",
     `${first.message}${more}, and the device has no rollback timer. Check the spelling; if the device prints a line so, extend its profile or repeat the command with --allow-unmatched-lines`,
     others.length === 0 ? [] : diagnostics,
   );
@@ -49,5 +52,9 @@ export function refuseUnmatchedLines({ request, sections }: PlannedChange): void
 export function refuseUnguardedManagement({ request, sections }: PlannedChange): void {
   if (request.options.managementPath === "allow") return;
   const refusal = unguardedManagementRefusal(sections);
-  if (refusal !== undefined) throw new RefusedError(refusal, []);
+  if (refusal !== undefined) throw withoutPermission("management-path", refusal, []);
+}
+
+function withoutPermission(code: ReasonCode, message: string, diagnostics: readonly Diagnostic[]): RefusedError {
+  return new RefusedError(message, diagnostics, FailureType.refused, { reasons: fewReasons([{ code, message }]) });
 }
