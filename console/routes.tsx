@@ -30,6 +30,9 @@ const AddDevicePage = onDemand(async () => (await import("./pages/devices/add/ad
 const CalendarPage = onDemand(async () => (await import("./pages/calendar/calendar-page.tsx")).CalendarPage);
 const FreezePage = onDemand(async () => (await import("./pages/calendar/freeze-page.tsx")).FreezePage);
 const DevicesPage = onDemand(async () => (await import("./pages/devices/devices-page.tsx")).DevicesPage);
+const ProposePage = onDemand(async () => (await import("./pages/propose/propose-page.tsx")).ProposePage);
+const RestorePage = onDemand(async () => (await import("./pages/propose/restore-page.tsx")).RestorePage);
+const ReportsPage = onDemand(async () => (await import("./pages/history/reports-page.tsx")).ReportsPage);
 
 export function Pages(): ReactNode {
   return (
@@ -43,6 +46,8 @@ export function Pages(): ReactNode {
         <Route path="submissions/:name" element={<SubmissionPage />} />
         <Route path="devices" element={<DevicesPage />} />
         <Route path="devices/:name" element={<DevicePage />} />
+        <Route path="devices/:name/restore/:version" element={<RestorePage />} />
+        <Route path="propose" element={<ProposePage />} />
         <Route path="services" element={<ServicesPage />} />
         <Route path="services/new" element={<NewServicePage />} />
         <Route path="services/:name/edit" element={<EditServicePage />} />
@@ -57,6 +62,7 @@ export function Pages(): ReactNode {
         <Route path="search" element={<SearchPage />} />
         <Route path="compliance" element={<CompliancePage />} />
         <Route path="compliance/:name" element={<RulePage />} />
+        <Route path="reports" element={<ReportsPage />} />
         <Route path="audit" element={<AuditPage />} />
         <Route path="revisions" element={<RevisionsPage />} />
         <Route path="revisions/diff" element={<RevisionDiffPage />} />

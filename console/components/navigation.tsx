@@ -2,13 +2,14 @@ import { type ReactNode, useState } from "react";
 import { Link, NavLink, useLocation } from "react-router";
 import { Account } from "../pages/identity/account.tsx";
 import { useInbox } from "../pages/plans/plans-page.tsx";
+import { ProposeLink } from "../pages/propose/propose-link.tsx";
 import { ThemeSelect } from "./theme.tsx";
 
 /** Addresses by link text, in groups. */
 const GROUPS = {
   Work: { Changes: "/plans", Calendar: "/calendar" },
   Network: { Devices: "/devices", Services: "/services", Search: "/search", Compliance: "/compliance" },
-  History: { Revisions: "/revisions", "Audit log": "/audit" },
+  History: { Reports: "/reports", Revisions: "/revisions", "Audit log": "/audit" },
   Library: { Definitions: "/definitions", Pools: "/pools" },
 };
 
@@ -49,6 +50,7 @@ export function Navigation(): ReactNode {
         Menu
       </button>
       <nav id="pages" aria-label="Main">
+        <ProposeLink isPrimary />
         <NavLink to="/" end>
           Overview
         </NavLink>

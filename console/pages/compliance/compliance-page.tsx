@@ -2,11 +2,12 @@ import type { ReactNode } from "react";
 import { Link } from "react-router";
 import type { ComplianceReport } from "../../../contract/api/compliance/views.ts";
 import { useRoute } from "../../api/queries.ts";
-import { url } from "../../api/request.ts";
+import { api, url } from "../../api/request.ts";
 import { faultyField } from "../../components/faulty-field.ts";
 import { Loaded } from "../../components/feedback.tsx";
 import { FilterField, FilterForm } from "../../components/filter-form.tsx";
 import { Card, PageHeader } from "../../components/page-header.tsx";
+import { ReportDownloads } from "../../components/report-downloads.tsx";
 import { Table } from "../../components/table.tsx";
 import { Name, Text } from "../../components/text.tsx";
 import { queryString, useUrlForm } from "../../components/url-state.ts";
@@ -31,7 +32,14 @@ export function CompliancePage(): ReactNode {
   const subject = values.running === "true" ? "The last read of each device" : "Desired state";
   return (
     <>
-      <PageHeader title="Compliance" about={`${subject}, checked against the rules.`} />
+      <PageHeader title="Compliance" about={`${subject}, checked against the rules.`}>
+        {query.isSuccess && (
+          <ReportDownloads
+            name="compliance"
+            load={(as) => api.text("GET /v1/compliance/file", { query: { ...scopeQuery(values), as } })}
+          />
+        )}
+      </PageHeader>
       <FilterForm label="Compliance filters" action="Check" onSubmit={apply}>
         <FilterField label="Configuration" options={CONFIGURATIONS} {...bind("running", query.error)} />
         <FilterField label="Devices" placeholder="All devices" {...bind("selector", query.error)} />

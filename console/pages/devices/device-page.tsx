@@ -8,6 +8,7 @@ import { Loaded, Notice } from "../../components/feedback.tsx";
 import { Links } from "../../components/links.tsx";
 import { Card, PageHeader } from "../../components/page-header.tsx";
 import { useFilter } from "../../components/url-state.ts";
+import { ProposeLink, useMayChange } from "../propose/propose-link.tsx";
 import { MissedNotice } from "../running/recorded.tsx";
 import { RecordedDrift } from "../running/recorded-drift.tsx";
 import { DeviceStatus, LastContact, labelsText } from "./device-status.tsx";
@@ -28,6 +29,7 @@ function Device({ device }: { readonly device: DeviceDetail }): ReactNode {
   const view = useView();
   const [selected] = useFilter("path");
   const check = useDriftCheck();
+  const mayChange = useMayChange()(device);
   const checked = check.data?.outcomes[0];
   const section = sync.kind === "drift" && checked?.kind === "drift" ? checked.section : undefined;
   return (
@@ -36,6 +38,7 @@ function Device({ device }: { readonly device: DeviceDetail }): ReactNode {
         <ImportButton device={device} />
         <DriftPlanButtons device={device} />
         <CheckButton check={check} devices={[device]} />
+        {mayChange && <ProposeLink devices={[name]} />}
       </PageHeader>
       <CheckFailures check={check} />
       {running?.missed && <MissedNotice missed={running.missed} />}

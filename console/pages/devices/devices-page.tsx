@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import type { DeviceView } from "../../../contract/api/devices/views.ts";
 import { compareNames } from "../../../plan/review/device-ranges.ts";
 import { POLL, useRoute } from "../../api/queries.ts";
@@ -11,6 +11,7 @@ import { Name, Text } from "../../components/text.tsx";
 import { useFilter } from "../../components/url-state.ts";
 import { useRole } from "../identity/session.ts";
 import { AddDeviceLink, NoDevices } from "./add/add-link.tsx";
+import { ProposeLink, useMayChange } from "../propose/propose-link.tsx";
 import {
   DeviceStatus,
   GitNotice,
@@ -51,6 +52,9 @@ export function DevicesPage(): ReactNode {
   const [state, setState] = useFilter("state");
   const query = useRoute("GET /v1/devices", {}, POLL);
   const check = useDriftCheck();
+  const [keys, onChange] = useState<readonly string[]>([]);
+  const actions = <ProposeLink devices={keys.toSorted(compareNames)} isPrimary />;
+  const selection = { keys, onChange, canSelect: useMayChange(), actions };
   const all = query.data ?? [];
   const git = useNotInGit();
   const notInGit = new Set(git.data?.devices);
@@ -81,6 +85,7 @@ export function DevicesPage(): ReactNode {
             sortBy={SORTED_BY}
             key={`${state} ${search}`}
             rows={devices}
+            selection={all.some(selection.canSelect) ? selection : undefined}
             keyOf={({ name }) => name}
             empty={all.length > 0 ? "No device matches the filters." : <NoDevices />}
             columns={{

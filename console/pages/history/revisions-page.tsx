@@ -11,7 +11,6 @@ import { Sentence, Time } from "../../components/text.tsx";
 import { Commit } from "../../components/commit-link.tsx";
 import { shownReason } from "../../../contract/attribution.ts";
 import { People } from "../../components/people.tsx";
-import { ReportDownload } from "./report-download.tsx";
 
 const LIMIT = 50;
 
@@ -21,7 +20,6 @@ export function RevisionsPage(): ReactNode {
   return (
     <>
       <PageHeader title="Revisions" about="Every change of desired state, newest first." />
-      <ReportDownload />
       <Loaded query={useRoute("GET /v1/revisions", { query }, POLL)}>
         {(revisions) => {
           const older = Math.min(...revisions.map(({ revision }) => revision)) - 1;

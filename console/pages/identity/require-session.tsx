@@ -6,6 +6,7 @@ import { useSession, useSessionChange } from "./session.ts";
 import type { SignInRequest } from "../../../contract/api/identity/requests.ts";
 import type { SessionView } from "../../../contract/api/identity/views.ts";
 import { url } from "../../api/request.ts";
+import { forgetUsers } from "./user-storage.ts";
 
 /** Redeems the code of a sign-in link, and shows the sign-in page until there is a user. */
 export function RequireSession({ children }: { readonly children: ReactNode }): ReactNode {
@@ -18,6 +19,10 @@ export function RequireSession({ children }: { readonly children: ReactNode }): 
     void navigate({ hash: "" }, { replace: true });
     change.mutate({ code });
   }, [code]);
+  const user = session.data?.user?.name;
+  useEffect(() => {
+    if (user !== undefined) forgetUsers({ except: user });
+  }, [user]);
   if (code !== null || change.isPending || session.isPending) return null;
   if (session.data?.user !== undefined) return children;
   return (

@@ -6,6 +6,7 @@ import type { SignInRequest } from "../../../contract/api/identity/requests.ts";
 import type { SessionView } from "../../../contract/api/identity/views.ts";
 import { SESSION, queryClient, useRoute } from "../../api/queries.ts";
 import { api } from "../../api/request.ts";
+import { forgetUsers } from "./user-storage.ts";
 
 export function useSession(): UseQueryResult<SessionView> {
   return useRoute(SESSION, {}, { refetchOnMount: false });
@@ -26,8 +27,11 @@ export type SessionChange = UseMutationResult<unknown, Error, SignInRequest | "s
 /** Also forgets what the previous user has loaded. */
 export function useSessionChange(): SessionChange {
   return useMutation({
-    mutationFn: (change) =>
-      change === "sign-out" ? api.call("DELETE /v1/session") : api.call("POST /v1/session", { body: change }),
+    mutationFn: (change) => {
+      if (change !== "sign-out") return api.call("POST /v1/session", { body: change });
+      forgetUsers();
+      return api.call("DELETE /v1/session");
+    },
     onSuccess: () => queryClient.resetQueries(),
   });
 }

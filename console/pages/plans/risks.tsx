@@ -12,7 +12,7 @@ type Warning = PlanReviewPage["foldedWarnings"][number];
 const SHOWN = 6;
 
 interface RisksProps {
-  readonly plan: PlanDetail;
+  readonly plan: Pick<PlanDetail, "cautions" | "weakTransports">;
   readonly review: PlanReviewPage;
 }
 

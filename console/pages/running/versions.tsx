@@ -11,6 +11,7 @@ import { Card } from "../../components/page-header.tsx";
 import { Table } from "../../components/table.tsx";
 import { Sentence, Time } from "../../components/text.tsx";
 import { useFilter } from "../../components/url-state.ts";
+import { useMayChange } from "../propose/propose-link.tsx";
 import type { Recorded } from "./recorded.tsx";
 
 const PAGE = 50;
@@ -23,6 +24,16 @@ export function Versions({ recorded: { device, latest } }: { readonly recorded: 
     query: { to, limit: PAGE + 1 },
   });
   const count = query.data && <span className="muted">{counted(query.data.total, "version")}</span>;
+  const mayRestore = useMayChange()(device);
+  const restore = ({ version }: RunningVersion): ReactNode => (
+    <Link
+      className="button"
+      to={url`/devices/${device.name}/restore/${version}`}
+      aria-label={`Restore version ${version}`}
+    >
+      Restore
+    </Link>
+  );
   return (
     <Card title="Versions" tools={count}>
       <Loaded query={query}>
@@ -41,6 +52,7 @@ export function Versions({ recorded: { device, latest } }: { readonly recorded: 
                 Read: (row) => <Read version={row} />,
                 Author: ({ author }) => <Author author={author} />,
                 Lines: (row) => <Change version={row} hasPrevious={row !== rows.at(-1)} />,
+                ...(mayRestore && { Actions: restore }),
               }}
             />
             <CursorPager name="to" next={rows[PAGE]?.version} />

@@ -146,17 +146,19 @@ export function runningTests(world) {
   test("the change report downloads as HTML and CSV, and a wrong time is explained", async () => {
     const { edit } = await addSwitch("reported1", "vlan 10\n name users\n");
     await edit("name users", "name guests");
-    await page.goto("revisions");
-    const name = "Download change report";
-    expect(await download(name)).toEqual({ name: "changes.html", text: expect.stringContaining("<td>reported1</td>") });
-    await field("Format").selectOption("csv");
-    expect(await download(name)).toEqual({
+    await link("Reports").click();
+    await expectText(card("Change report"), /out of band\s+reported1/u);
+    expect(await download("Download HTML")).toEqual({
+      name: "changes.html",
+      text: expect.stringContaining("<td>reported1</td>"),
+    });
+    expect(await download("Download CSV")).toEqual({
       name: "changes.csv",
       text: expect.stringMatching(/,reported1,.*,out-of-band,/u),
     });
     await expectLayout("change report");
     await field("Since").fill("soon");
-    await button(name).press("Enter");
+    await button("Show").press("Enter");
     await expectText(page.getByRole("alert"), "soon is not a time");
   });
 }
