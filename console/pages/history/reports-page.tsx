@@ -16,6 +16,7 @@ import { Table } from "../../components/table.tsx";
 import { Sentence, Time } from "../../components/text.tsx";
 import { orUndefined, queryString, useUrlForm } from "../../components/url-state.ts";
 
+const FIELDS = ["since", "until", "selector"] as const;
 const DEFAULT_SINCE = "-30d";
 const SHOWN_ROWS = 1000;
 
@@ -32,13 +33,14 @@ const TONES: Readonly<Record<ReportOutcome, string>> = {
 };
 
 export function ReportsPage(): ReactNode {
-  const { values, bind, submit } = useUrlForm(["since", "until", "selector"]);
+  const { values, draft, bind, submit } = useUrlForm(FIELDS);
   const scope = {
     since: values.since || DEFAULT_SINCE,
     until: orUndefined(values.until),
     selector: orUndefined(values.selector),
   };
   const query = useRoute("GET /v1/change-report", { query: { ...scope, limit: SHOWN_ROWS } });
+  const isEdited = FIELDS.some((key) => draft[key].trim() !== values[key].trim());
   const apply = (): void => {
     if (!submit()) void query.refetch();
   };
@@ -50,19 +52,21 @@ export function ReportsPage(): ReactNode {
         </Link>
       </PageHeader>
       <FilterForm label="Period and devices" action="Show" onSubmit={apply}>
-        <FilterField label="Since" placeholder="30 days ago; or -7d, 2030-01-01" {...bind("since", query.error)} />
-        <FilterField label="Until" placeholder="Now; or 2030-02-01" {...bind("until", query.error)} />
-        <FilterField label="Devices" placeholder="All; or sw1, site=ams" {...bind("selector", query.error)} />
+        <FilterField label="Since" placeholder="30 days ago, or e.g. 2030-01-01" {...bind("since", query.error)} />
+        <FilterField label="Until" placeholder="Now, or e.g. 2030-02-01" {...bind("until", query.error)} />
+        <FilterField label="Devices" placeholder="All, or e.g. site=ams" {...bind("selector", query.error)} />
       </FilterForm>
       {faultyField(query.error, values) === undefined && (
-        <Loaded query={query}>{(report) => <Report key={queryString(values)} report={report} />}</Loaded>
+        <Loaded query={query}>
+          {(report) => <Report key={queryString(values)} report={report} isEdited={isEdited} />}
+        </Loaded>
       )}
     </>
   );
 }
 
 /** The files have all rows of the period that is shown, even if that ends at a `now` that has passed. */
-function Report({ report }: { readonly report: ChangeReport }): ReactNode {
+function Report({ report, isEdited }: { readonly report: ChangeReport; readonly isEdited: boolean }): ReactNode {
   const { since, until, selector, rows, gaps } = report;
   const downloads = (
     <ReportDownloads
@@ -74,7 +78,10 @@ function Report({ report }: { readonly report: ChangeReport }): ReactNode {
     code === "cut-off" ? `${message} The downloads have all rows.` : message,
   );
   return (
-    <Card title="Change report" tools={downloads}>
+    <Card
+      title="Change report"
+      tools={isEdited ? <span className="muted">Press Show to apply the filters.</span> : downloads}
+    >
       <div className="padded">
         <p>
           <Sentence>{summaryLine(report, teamZone())}</Sentence>

@@ -16,7 +16,7 @@ const OFFERS: Readonly<Record<keyof Permissions, Offer>> = {
     cause: "management-path",
     grants: { managementPath: "allow" },
     label: "Allow a change to management access",
-    hint: "A mistake can lock Tenure out. Make sure that you have console access.",
+    hint: "A mistake can lock Tenure out. Make sure that you can reach the device’s serial console.",
   },
   unmatchedLines: {
     cause: "unmatched-lines",

@@ -15,10 +15,11 @@ interface RequestProps {
   readonly request: CheckedRequest;
 }
 
-function statusOf({ isChecking, isOutdated, checked }: CheckedRequest): string {
+function statusOf({ isChecking, isOutdated, checked, checkError }: CheckedRequest): string {
   if (isChecking) return "Reading the devices…";
   if (isOutdated) return "Changed since the last check.";
-  if (checked === undefined) return "A check changes nothing.";
+  if (checkError !== null) return "The check failed.";
+  if (checked === undefined) return "Shows the errors, or the resulting changes.";
   return checked.review.isEmpty ? "Checked: nothing would change." : `Checked: ${checked.review.summary}`;
 }
 
