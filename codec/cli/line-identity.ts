@@ -16,6 +16,13 @@ import { type Statement, keysIn, statementsIn, valueIn, valueText } from "./stat
 
 export type Identify = (secret: string) => string;
 
+const IDENTITY_PREDICATE = new RegExp(String.raw`\[${IDENTITY}='[^']*'\]`, "gu");
+
+/** A path that is the same for each secret of the line. */
+export function withoutIdentity(path: string): string {
+  return path.replace(IDENTITY_PREDICATE, "");
+}
+
 const localIdentities = new WeakMap<Schema, Map<bigint, string>>();
 
 /** Counts the secrets as they appear, so it says nothing about their text. Valid only in this thread. */

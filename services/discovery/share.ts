@@ -1,5 +1,5 @@
 /** Counts the values that the discovered documents give an empty device, and names the others. */
-import { IDENTITY } from "../../codec/cli/pattern.ts";
+import { withoutIdentity } from "../../codec/cli/line-identity.ts";
 import type { Item } from "../../model/item.ts";
 import { isWithin, listPathText, parentPathText, pathsAndAncestors } from "../../model/path.ts";
 import { isWritten } from "../../resources/mapping/is-written.ts";
@@ -102,13 +102,6 @@ function referencedSecrets({ stored }: Rebuilt, { items, links }: DesiredDevice)
     .filter(({ service }) => stored.get(service)?.failure === undefined)
     .map(({ path }) => path);
   return new Set(paths.map((path) => (withoutIdentity(path) === path ? path : parentPathText(path))));
-}
-
-/** The key that stands for the secret of a CLI line. The rebuild has other secrets, so its lines have other keys. */
-const IDENTITY_KEY = new RegExp(String.raw`\[${IDENTITY}='[^']*'\]`, "gu");
-
-function withoutIdentity(path: string): string {
-  return path.replace(IDENTITY_KEY, "");
 }
 
 /** The nodes that only the displaced documents state. The rebuild includes those, because others may wait for them. */

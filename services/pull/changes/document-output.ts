@@ -1,5 +1,5 @@
 /** Compiles a document for one device, to tell whether two wordings mean the same there. */
-import { IDENTITY } from "../../../codec/cli/pattern.ts";
+import { withoutIdentity } from "../../../codec/cli/line-identity.ts";
 import type { DesiredItem } from "../../../model/item.ts";
 import { isWithin } from "../../../model/path.ts";
 import { entryPath } from "../../ownership/draft/list-order.ts";
@@ -18,8 +18,6 @@ import { expandResources } from "../../resources/expand-resources.ts";
 import { objectKey } from "../../resources/predecessors.ts";
 import { EXISTING_SECRET } from "../../../resources/mapping/config-node.ts";
 import { type Data, type DataMap, dataText, mapMembers, withMembers } from "../data/document-data.ts";
-
-const IDENTITY_KEY = new RegExp(String.raw`\[${IDENTITY}='[^']*'\]`, "gu");
 
 /** It is never resolved. */
 const NEW_SECRET = { secretRef: "env:SECRET" };
@@ -101,7 +99,7 @@ function withoutNodes(target: DiscoveryTarget, roots: ReadonlySet<string>): Disc
 }
 
 function yieldText({ text, schema, value, absent, relation, once, insert }: Yield, target: DiscoveryTarget): string {
-  const path = text.replace(IDENTITY_KEY, "");
+  const path = withoutIdentity(text);
   if (target.isSecret(schema)) return path;
   return JSON.stringify([path, value?.kind === "plain" ? value.text : undefined, absent, relation, once, insert]);
 }
