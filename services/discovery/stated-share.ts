@@ -5,8 +5,8 @@ import { redacted, redactorOf } from "./fingerprints.ts";
 import { rebuild } from "./rebuild.ts";
 import { shareOf, startOf } from "./share.ts";
 import type { StoredDocuments } from "./stored-documents.ts";
-import { surveyValues } from "./survey.ts";
-import type { DiscoveryTarget, ProofOptions } from "./trials.ts";
+import type { ValueSurvey } from "./survey.ts";
+import type { ProofOptions } from "./trials.ts";
 
 export interface StatedShareOptions extends ProofOptions {
   readonly stored: StoredDocuments;
@@ -14,9 +14,9 @@ export interface StatedShareOptions extends ProofOptions {
 }
 
 /** `inFiles` counts the values that the stored services of the origin give an empty device, and `owned` those of the others. */
-export async function statedShare(target: DiscoveryTarget, options: StatedShareOptions): Promise<Share> {
+export async function statedShare(survey: ValueSurvey, options: StatedShareOptions): Promise<Share> {
   const { stored, origin } = options;
-  const survey = surveyValues(target);
+  const { target } = survey;
   const start = await startOf(survey, options);
   const rebuilt = await rebuild([], start, target, options);
   const isInFiles = (service: string): boolean => isSubmitted({ directories: [origin] }, stored.originOf(service));

@@ -12,7 +12,7 @@ import { Announcer } from "./announcer.ts";
 import { BranchReadings } from "./branch-readings.ts";
 import { knownOrigins } from "./known-origins.ts";
 import { OriginShares } from "./origin-shares.ts";
-import { isProvisional, originStatus } from "./origin-status.ts";
+import { assessOrigin } from "./origin-status.ts";
 import { filesOf, recoverFiles } from "../../delivery/commits/record-files.ts";
 import { triedCommits } from "./unapplied-commits.ts";
 
@@ -52,7 +52,8 @@ export class OriginService {
 
   async statuses(): Promise<readonly OriginStatus[]> {
     const origins = await knownOrigins(this.#context, await this.#jobs());
-    return inGroups(origins, (known) => originStatus(this.#context, known, this.#readings.of(known)));
+    const assessed = await inGroups(origins, (known) => assessOrigin(this.#context, known, this.#readings.of(known)));
+    return assessed.map(({ status }) => status);
   }
 
   /** For `tenure status`. The console, the background tasks and the metrics count no shares. */
@@ -103,9 +104,8 @@ export class OriginService {
       const all = await knownOrigins(this.#context, await this.#jobs());
       if (all.length === 0) idleUntil = performance.now() + IDLE_MS;
       for (const known of all) {
-        const branch = this.#readings.of(known);
-        const status = await originStatus(this.#context, known, branch);
-        await this.#announcer.announce(status, isProvisional(status, known, branch));
+        const { status, isProvisional } = await assessOrigin(this.#context, known, this.#readings.of(known));
+        await this.#announcer.announce(status, isProvisional);
       }
     };
   }

@@ -8,10 +8,11 @@ import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import { sortNaturally } from "../../../model/natural-order.ts";
 import type { DesiredDevice, ServiceState } from "../../../services/desired-state.ts";
 import { lackingValues } from "../../../services/discovery/lacking-values.ts";
+import { statedShare } from "../../../services/discovery/stated-share.ts";
 import { unstatedValues } from "../../../services/discovery/unstated-values.ts";
 import { isSubmitted } from "../../../services/documents/origins.ts";
 import { isDefect } from "../../base/defect.ts";
-import { discoveryTargets, originShare } from "../../intent/services/discovery.ts";
+import { originSurvey } from "../../intent/services/discovery.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
 import { type Countable, StampedCounts } from "./stamped-counts.ts";
 
@@ -95,11 +96,11 @@ export class OriginShares {
 }
 
 async function countShare(context: RequestContext, { origin, device }: Subject): Promise<Counted | undefined> {
-  const share = await originShare(context, device, origin);
-  const target = await (await discoveryTargets(context))(device.id);
-  if (share === undefined || target === undefined) return undefined;
+  const found = await originSurvey(context, device.id, origin);
+  if (found === undefined) return undefined;
+  const share = await statedShare(found.survey, found.options);
   // The rest has every secret that an empty device would not get, whether or not a document refers to it.
-  const secrets = unstatedValues(target).filter(({ isSecret }) => isSecret);
+  const secrets = unstatedValues(found.survey).filter(({ isSecret }) => isSecret);
   return { values: share.values, inFiles: share.inFiles, lacking: lackingValues(share.rest) + secrets.length };
 }
 

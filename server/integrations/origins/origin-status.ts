@@ -8,23 +8,37 @@ import type { BranchKnowledge } from "./branch-readings.ts";
 import { type Changes, changesFromElsewhere } from "./changed-services.ts";
 import { type KnownOrigin, baseCommit, earlyPull } from "./known-origins.ts";
 import { unappliedCommits } from "./unapplied-commits.ts";
-import { type Unpulled, unpulledValues } from "./unpulled-values.ts";
+import { type Unpulled, countUnpulled } from "./unpulled-counts.ts";
 
 const OVERDUE_MS = 60_000;
 const PATIENCE_MS = 5000;
-const UNCOUNTED = "the values that no file states are still being counted";
 const NO_CHANGES: Changes = { changedServices: [], changedDefinitions: [], possibleServices: [] };
+const COUNTING: Count = { isRunning: true, unknown: "the values that no file states are still being counted" };
 
-export async function originStatus(
+export interface Assessment {
+  readonly status: OriginStatus;
+  /** Until the values are counted, and the forge first answers or fails. */
+  readonly isProvisional: boolean;
+}
+
+interface Count {
+  /** Absent if there are none, or if they are unknown. */
+  readonly notPulled?: Unpulled;
+  /** Why they are unknown. */
+  readonly unknown?: string;
+  readonly isRunning?: true;
+}
+
+export async function assessOrigin(
   context: RequestContext,
   known: KnownOrigin,
   branch: BranchKnowledge,
-): Promise<OriginStatus> {
+): Promise<Assessment> {
   const { origin, repository, applied, files, lastPut } = known;
   const { reading } = branch;
   const { possibleServices, ...changes } =
     lastPut === undefined ? NO_CHANGES : await changesFromElsewhere(context, known);
-  const unpulled = await unpulledInTime(context, known);
+  const count = await countInTime(context, known);
   const facts = {
     origin,
     applied: applied && {
@@ -35,29 +49,26 @@ export async function originStatus(
     lastPut,
     unapplied: await unappliedCommits(context, known, reading),
     ...changes,
-    notPulled: typeof unpulled === "object" && unpulled.values > 0 ? unpulled : undefined,
+    notPulled: count.notPulled,
     branch: repository && { name: repository.settings.branch, head: reading?.head, read: reading?.time },
     unknown: [
       ...unknowns(context, known, branch),
       ...possibleServiceTexts(possibleServices),
-      ...(typeof unpulled === "string" ? [unpulled] : []),
+      ...(count.unknown === undefined ? [] : [count.unknown]),
     ],
   };
-  return { ...facts, state: stateOf(facts) };
+  const isProvisional = count.isRunning === true || awaitsFirstReading(known, branch);
+  return { status: { ...facts, state: stateOf(facts) }, isProvisional };
 }
 
-/** A string says why they are unknown. A long count, as in a large fleet after a start, continues for the next request. */
-async function unpulledInTime(context: RequestContext, { origin, lastPut }: KnownOrigin): Promise<Unpulled | string> {
-  if (lastPut === undefined) return { values: 0, devices: [] };
-  const counting = unpulledValues(context, origin, lastPut).catch(
-    (error: unknown) => `the values that no file states cannot be counted: ${errorMessage(error)}`,
+/** A long count, as in a large fleet after a start, continues for the next request. */
+async function countInTime(context: RequestContext, { origin, lastPut }: KnownOrigin): Promise<Count> {
+  if (lastPut === undefined) return {};
+  const counting = countUnpulled(context, origin, lastPut).then(
+    (notPulled) => (notPulled.values > 0 ? { notPulled } : {}),
+    (error: unknown) => ({ unknown: `the values that no file states cannot be counted: ${errorMessage(error)}` }),
   );
-  return Promise.race([counting, pause(PATIENCE_MS, UNCOUNTED, { ref: false })]);
-}
-
-/** Until the values are counted, and the forge first answers or fails. */
-export function isProvisional({ unknown }: OriginStatus, known: KnownOrigin, branch: BranchKnowledge): boolean {
-  return unknown.includes(UNCOUNTED) || awaitsFirstReading(known, branch);
+  return Promise.race([counting, pause(PATIENCE_MS, COUNTING, { ref: false })]);
 }
 
 function awaitsFirstReading(known: KnownOrigin, { reading, error }: BranchKnowledge): boolean {

@@ -14,9 +14,9 @@ import { notInvertible } from "../../../services/discovery/definition/definition
 import { type DiscoveryOptions, discoverDevice, knownKinds } from "../../../services/discovery/discover-device.ts";
 import { OtherServices } from "../../../services/discovery/other-services.ts";
 import type { PresentService } from "../../../services/discovery/owners.ts";
-import { statedShare } from "../../../services/discovery/stated-share.ts";
+import type { StatedShareOptions } from "../../../services/discovery/stated-share.ts";
 import { StoredDocuments } from "../../../services/discovery/stored-documents.ts";
-import type { Share } from "../../../services/discovery/findings.ts";
+import { type ValueSurvey, surveyValues } from "../../../services/discovery/survey.ts";
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import type { DiscoveryTarget } from "../../../services/discovery/trials.ts";
 import type { DefinitionDocument, ProviderConfig } from "../../../services/documents/document-types.ts";
@@ -84,20 +84,21 @@ export async function deviceDiscovery(
   return { ...reply, ...(await discoverDevice(target, options)) };
 }
 
-/**
- * The part of a device that the stored services of an origin would rebuild: `inFiles` of `values`. Right after an
- * adoption, it is the share that `tenure discover` gave. Undefined if the device is not imported.
- * It costs as much as a put of the device's services, and is not cached.
- */
-export async function originShare(
+export interface OriginSurvey {
+  readonly survey: ValueSurvey;
+  readonly options: StatedShareOptions;
+}
+
+/** The arguments of `statedShare` for a device, by its id. Undefined if it is not imported. */
+export async function originSurvey(
   context: ServerContext,
-  record: DeviceRecord,
+  device: string,
   origin: string,
-): Promise<Share | undefined> {
+): Promise<OriginSurvey | undefined> {
   const snapshot = await currentSnapshot(context.store);
-  const target = await targetOf(context, record, snapshot);
+  const target = await targetOf(context, await context.device(device), snapshot);
   const { stored, providerConfigs } = snapshot;
-  return target && statedShare(target, { origin, stored, providerConfigs, breathe });
+  return target && { survey: surveyValues(target), options: { origin, stored, providerConfigs, breathe } };
 }
 
 /** Finds the devices by id, as they are at the present revision. Undefined for one that is not imported. */

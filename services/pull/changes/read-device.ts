@@ -9,13 +9,12 @@
 import { grouped } from "../../../model/grouped.ts";
 import { isConfigured } from "../../../model/item.ts";
 import { NATIVE } from "../../../resources/kinds/native.ts";
-import type { ServiceLink, ServiceState } from "../../desired-state.ts";
-import { configValues } from "../../discovery/config-values.ts";
+import type { ServiceState } from "../../desired-state.ts";
 import { discoverDevice } from "../../discovery/discover-device.ts";
 import { type Findings, type Proved, type RestNode, subjectText } from "../../discovery/findings.ts";
-import { schemaFinder } from "../../discovery/schema-finder.ts";
+import { surveyValues } from "../../discovery/survey.ts";
 import type { DiscoveryTarget } from "../../discovery/trials.ts";
-import { withheldFinder } from "../../discovery/withheld-nodes.ts";
+import { unstatedValues } from "../../discovery/unstated-values.ts";
 import { isResource } from "../../inputs/stored-text.ts";
 import { type ResourceSummary, resourcesOn } from "../../instance-details.ts";
 import { overridesOf } from "../../overrides/overrides.ts";
@@ -27,7 +26,7 @@ import type { PullNote, PullSources } from "../pull-sources.ts";
 import { objectsOf } from "./document-output.ts";
 import { partnerFinder } from "./native-partners.ts";
 import { rereadNative } from "./reread-native.ts";
-import { isEdited, unstatedEdits } from "./unstated-edits.ts";
+import { unstatedEdits } from "./unstated-edits.ts";
 import { type DeviceContext, closestDocument, wordingsOf } from "./wordings.ts";
 
 /** Undefined: the document leaves the device. */
@@ -79,7 +78,8 @@ export async function readDevice(
   services: readonly ServiceState[],
   sources: ReadingSources,
 ): Promise<DeviceReading | undefined> {
-  if (!services.some((each) => isOverridden(each, target)) && !hasUnstatedValue(target)) return undefined;
+  const isConsistent = !services.some((each) => isOverridden(each, target));
+  if (isConsistent && unstatedValues(surveyValues(target)).length === 0) return undefined;
   const own = await ownDocuments(target, services, sources);
   const { findings, pairs, added, gone } = await pairDocuments(own, target, sources);
   const context = trialContext(target, own, sources);
@@ -110,24 +110,6 @@ async function rereadWordings(stored: DataMap, reread: Wording, context: DeviceC
 
 function isOverridden(service: ServiceState, { id }: DiscoveryTarget): boolean {
   return overridesOf(service).some(({ device }) => device === id);
-}
-
-/**
- * An adopted resource only depends on many of the nodes that it would create. It also depends on the objects that it
- * refers to, so an edited node counts as stated only if a service owns it.
- */
-function hasUnstatedValue(target: DiscoveryTarget): boolean {
-  const { desired, schema, services } = target;
-  const resources = new Set(services.flatMap(({ name, isResource: isDocument }) => (isDocument ? name : [])));
-  const states = ({ relation, service, path }: ServiceLink): boolean =>
-    relation === "owns" || (resources.has(service) && !isEdited(desired.items.get(path)));
-  const stated = new Set(desired.links.flatMap((link) => (link.absent !== true && states(link) ? link.path : [])));
-  const schemaOf = schemaFinder(schema);
-  const items = [...desired.items.values()].map(({ item }) => item);
-  const open = [...configValues(items, schemaOf).keys()].filter((path) => !stated.has(path));
-  if (open.length === 0) return false;
-  const withheld = withheldFinder(target, schemaOf);
-  return open.some((path) => withheld(path)?.reason !== "reserved");
 }
 
 /** Without loops, and without the documents that share their object with another service. */

@@ -1,18 +1,14 @@
 /** Names the values that were added to an object of a template, a loop or several documents. No pull can write those. */
 import { appendTo } from "../../../model/grouped.ts";
-import { type DesiredItem, isConfigured } from "../../../model/item.ts";
+import { isConfigured } from "../../../model/item.ts";
 import { isWithin } from "../../../model/path.ts";
 import type { ServiceState } from "../../desired-state.ts";
 import type { RestNode } from "../../discovery/findings.ts";
 import type { DiscoveryTarget } from "../../discovery/trials.ts";
+import { isEdited } from "../../discovery/unstated-values.ts";
 import { shownPath } from "../public-text.ts";
 import type { PullNote } from "../pull-sources.ts";
 import { nearestServices } from "./nearest-services.ts";
-
-/** By a load, another manual edit or accepted drift. */
-export function isEdited(desired: DesiredItem | undefined): boolean {
-  return desired?.setBy.kind === "edit" || desired?.setBy.kind === "accept";
-}
 
 /** What the device had when it was imported is not named, because a template need not state all of an object. */
 export function unstatedEdits(

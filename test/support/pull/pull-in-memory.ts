@@ -1,11 +1,13 @@
 /** The pull on a lab, whose services were all put from the files `applied`. */
-import { KINDS } from "../../../resources/families.ts";
+import { StoredDocuments } from "../../../services/discovery/stored-documents.ts";
+import { surveyValues } from "../../../services/discovery/survey.ts";
 import { readSubmission } from "../../../services/documents/documents.ts";
 import { Inventory } from "../../../services/inputs/inventory.ts";
 import { resourceYaml } from "../../../services/inputs/stored-text.ts";
 import { withChanges } from "../../../services/pull/files/document-edits.ts";
 import { type NamedText, type PullSources, documentId } from "../../../services/pull/pull-sources.ts";
 import { type Pulled, pull } from "../../../services/pull/pull.ts";
+import { type OriginRevisions, unpulledValues } from "../../../services/pull/unpulled-values.ts";
 import { presentInMemory } from "../../../services/put/memory/present-in-memory.ts";
 import { requestInMemory } from "../../../services/put/memory/request-in-memory.ts";
 import { put } from "../../../services/put/put.ts";
@@ -14,25 +16,23 @@ import { valueOf } from "../results.ts";
 
 export type Files = readonly NamedText[];
 
-const DEVICE = { id: "r1", name: "r1" };
-
 export async function pullInMemory(lab: ResourceLab, files: Files, applied: Files): Promise<Pulled & { after: Files }> {
   const services = [...lab.state.services.values()];
-  const onDevice = services.map(({ name, details, definition }) => ({
-    name,
-    resources: details?.resources?.[0]?.resources ?? [],
-    isResource: KINDS.has(definition.name),
-  }));
-  const target = { ...lab.discoveryTarget, services: onDevice };
-  const present = presentInMemory(lab.state, [target]);
+  const targets = new Map(lab.devices.map((name) => [name, lab.fork(name).targetWithServices]));
+  const inventory = lab.devices.map((name) => ({ id: name, name }));
+  const present = presentInMemory(lab.state, [...targets.values()]);
   const sources: PullSources = {
-    goal: { services, targetOf: () => Promise.resolve(target), searchEdits: () => Promise.resolve(undefined) },
-    inventory: [DEVICE],
-    devices: [DEVICE.id],
+    goal: {
+      services,
+      targetOf: (id) => Promise.resolve(targets.get(id)),
+      searchEdits: () => Promise.resolve(undefined),
+    },
+    inventory,
+    devices: lab.devices,
     taken: services.map(({ name }) => name),
     frozen: new Map(),
     storedText: (each) =>
-      Promise.resolve(resourceYaml(each, JSON.parse(each.definition.document), new Inventory([DEVICE]))),
+      Promise.resolve(resourceYaml(each, JSON.parse(each.definition.document), new Inventory(inventory))),
     tryPut: async (texts, pruned) => {
       const read = readSubmission(texts);
       const request = read.kind === "ok" ? await requestInMemory(read.value, present, { repair: false }) : read;
@@ -44,6 +44,18 @@ export async function pullInMemory(lab: ResourceLab, files: Files, applied: File
   };
   const pulled = await pull({ files, documents: valueOf(readSubmission(files)), otherPaths: [] }, sources);
   return { ...pulled, after: withChanges(files, pulled.files) };
+}
+
+/** The paths that `tenure status` counts as not pulled, on all devices. */
+export async function unpulledPaths(lab: ResourceLab, revisions: OriginRevisions): Promise<string[]> {
+  const stored = new StoredDocuments([...lab.state.services.values()], (text) => Promise.resolve(text));
+  const options = { origin: "net", stored, breathe: () => Promise.resolve() };
+  const paths: string[] = [];
+  for (const name of lab.devices) {
+    const values = await unpulledValues(surveyValues(lab.fork(name).targetWithServices), revisions, options);
+    paths.push(...values.map(({ path }) => path));
+  }
+  return paths;
 }
 
 function editedDocuments(files: Files, applied: Files): ReadonlySet<string> {

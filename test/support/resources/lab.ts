@@ -1,4 +1,4 @@
-/** One device, r1, on which documents go through the put and are accepted without a server. */
+/** A device, r1, on which documents go through the put and are accepted without a server. `addTwin` gives it others. */
 import { KINDS, familyOf } from "../../../resources/families.ts";
 import { treeView } from "../../../resources/mapping/tree-view.ts";
 import { type Reading, readResources } from "../../../resources/read-resources.ts";
@@ -26,6 +26,7 @@ import type { Findings } from "../../../services/discovery/findings.ts";
 import { StoredDocuments } from "../../../services/discovery/stored-documents.ts";
 import type { DiscoveryTarget } from "../../../services/discovery/trials.ts";
 import { readSubmission } from "../../../services/documents/documents.ts";
+import { resourcesOn } from "../../../services/instance-details.ts";
 import { type Proposal, type PutInstance, propose } from "../../../services/ownership/propose.ts";
 import type { Explanation } from "../../../services/ownership/explanation.ts";
 import { type MemoryDevice, presentInMemory } from "../../../services/put/memory/present-in-memory.ts";
@@ -48,6 +49,8 @@ export class ResourceLab {
   readonly #schema: Schema;
   readonly #metadata: DeviceMetadata;
   #state: DesiredState;
+  /** The one that the lab reads, loads and discovers. */
+  #device = "r1";
   /** Of the last accepted change. */
   warnings: readonly string[] = [];
   /** The fields that those warnings are about, such as `spec.servers`. */
@@ -65,7 +68,7 @@ export class ResourceLab {
   constructor(schema: Schema, metadata: DeviceMetadata = {}) {
     this.#schema = schema;
     this.#metadata = metadata;
-    this.#state = stateWith(new Map());
+    this.#state = stateWith([emptyDevice("r1")]);
   }
 
   async compile(documents: Documents): Promise<Result<readonly PutInstance[]>> {
@@ -90,7 +93,7 @@ export class ResourceLab {
   remove(...names: readonly string[]): void {
     const removals = names.map((name) => ({ kind: "remove", name }) as const);
     const { accessOf } = this.#present();
-    this.#accept(valueOf(propose(this.#state, new Map([["r1", this.#schema]]), removals, [], { accessOf })));
+    this.#accept(valueOf(propose(this.#state, this.#schemas(), removals, [], { accessOf })));
   }
 
   status(name: string): string | undefined {
@@ -99,7 +102,7 @@ export class ResourceLab {
 
   /** Makes the present configuration unowned, as after an import. */
   forgetServices(): void {
-    this.#state = stateWith(this.#state.devices.get("r1")?.items ?? new Map());
+    this.#state = stateWith([...this.#state.devices.values()]);
   }
 
   /** Makes the services' records those of a release that did not know whether an object was created or adopted. */
@@ -115,9 +118,8 @@ export class ResourceLab {
   /** Replaces the configuration, as an import does. */
   load(tree: DataTree): void {
     const setBy = { kind: "import" } as const;
-    this.#state = stateWith(
-      new Map(itemsOf(tree).map((item) => [item.path, { item, setBy, since: 1, retained: false }])),
-    );
+    const items = new Map(itemsOf(tree).map((item) => [item.path, { item, setBy, since: 1, retained: false }]));
+    this.#state = stateWith([...this.#state.devices.values(), { ...this.desired, items }]);
   }
 
   /** Adds values by path, and makes everything unowned. A path without a value is an entry or an empty leaf. */
@@ -132,16 +134,17 @@ export class ResourceLab {
 
   /** Takes the other lab's configuration as accepted drift, which later puts do not repair. */
   acceptDrift(running: ResourceLab): void {
-    this.#state = { ...this.#state, devices: new Map([["r1", { ...this.desired, items: running.desired.items }]]) };
+    const devices = new Map(this.#state.devices).set(this.#device, { ...this.desired, items: running.desired.items });
+    this.#state = { ...this.#state, devices };
     this.repair = false;
   }
 
   /** Like `acceptDrift`, and the services that it overrides become inconsistent. */
-  acceptOverrides(running: ResourceLab): void {
+  acceptOverrides(running: ResourceLab, device = running.#device): void {
     const items = [...running.desired.items.values()].map(({ item }) => item);
-    const observed = { device: "r1", items, observation: "", moduleSet: undefined };
+    const observed = { device, items, observation: "", moduleSet: undefined };
     const options = { setBy: { kind: "accept", plan: "p-1" } } as const;
-    const body = observeChange(this.#state, new Map([["r1", this.#schema]]), [observed], options);
+    const body = observeChange(this.#state, this.#schemas(), [observed], options);
     this.#state = acceptBody(this.#state, body);
     this.repair = false;
   }
@@ -149,14 +152,23 @@ export class ResourceLab {
   /** From desired state as a put sees it, or from a data tree as a plan does. */
   read(kind: string, from: "items" | "tree" = "items"): Reading {
     const schema = this.#schema;
-    const desired =
-      from === "tree" ? treeView(this.tree()) : new SubmissionView(schema, this.#state.devices.get("r1")!);
+    const desired = from === "tree" ? treeView(this.tree()) : new SubmissionView(schema, this.desired);
     return readResources(kind, familyOf([...schema.roots.values()])!, { schema, desired });
   }
 
   /** The device as discovery sees it, without its services. */
   get discoveryTarget(): DiscoveryTarget {
-    return { ...this.#target(), desired: this.#state.devices.get("r1")!, services: [] };
+    return { ...this.#target(this.#device), desired: this.desired, services: [] };
+  }
+
+  get targetWithServices(): DiscoveryTarget {
+    const own = [...this.#state.services.values()].filter(({ targets }) => targets.includes(this.#device));
+    const services = own.map(({ name, details, definition }) => ({
+      name,
+      resources: resourcesOn(details, this.#device),
+      isResource: KINDS.has(definition.name),
+    }));
+    return { ...this.discoveryTarget, services };
   }
 
   /** `definition` is a document that need not be stored. */
@@ -171,13 +183,8 @@ export class ResourceLab {
     readonly definition?: string;
     readonly fleetBridges?: FleetBridges;
   } & Pick<DiscoveryTarget, "quirks" | "unmanaged" | "readRules"> = {}): Promise<Findings> {
-    const services = [...this.#state.services.values()].map((service) => ({
-      name: service.name,
-      resources: service.details?.resources?.[0]?.resources ?? [],
-      isResource: KINDS.has(service.definition.name),
-    }));
     return discoverDevice(
-      { ...this.discoveryTarget, services, quirks, unmanaged, readRules },
+      { ...this.targetWithServices, quirks, unmanaged, readRules },
       {
         ...options,
         stored: new StoredDocuments([...this.#state.services.values()], (text) => Promise.resolve(text)),
@@ -190,11 +197,21 @@ export class ResourceLab {
     );
   }
 
-  /** Another lab in the same state. */
-  fork(): ResourceLab {
+  /** Another lab in the same state, for this device. */
+  fork(device = this.#device): ResourceLab {
     const copy = new ResourceLab(this.#schema, this.#metadata);
     copy.#state = this.#state;
+    copy.#device = device;
     return copy;
+  }
+
+  /** Adds a device with the same configuration, and makes everything unowned. */
+  addTwin(name: string): void {
+    this.#state = stateWith([...this.#state.devices.values(), { ...emptyDevice(name), items: this.desired.items }]);
+  }
+
+  get devices(): readonly string[] {
+    return [...this.#state.devices.keys()];
   }
 
   get state(): DesiredState {
@@ -202,7 +219,7 @@ export class ResourceLab {
   }
 
   get desired(): DesiredDevice {
-    return this.#state.devices.get("r1")!;
+    return this.#state.devices.get(this.#device)!;
   }
 
   tree(): DataTree {
@@ -220,7 +237,12 @@ export class ResourceLab {
 
   #present(): PresentState {
     const accessOf = () => ({ address: this.address, profile: () => this.profile });
-    return { ...presentInMemory(this.#state, [this.#target()]), accessOf };
+    const targets = this.devices.map((name) => this.#target(name));
+    return { ...presentInMemory(this.#state, targets), accessOf };
+  }
+
+  #schemas(): ReadonlyMap<string, Schema> {
+    return new Map(this.devices.map((name) => [name, this.#schema]));
   }
 
   async #request(documents: Documents, present: PresentState): Promise<Result<PutRequest>> {
@@ -244,10 +266,10 @@ export class ResourceLab {
     this.explanations = explanations;
   }
 
-  #target(): MemoryDevice {
+  #target(name: string): MemoryDevice {
     return {
-      id: "r1",
-      device: "r1",
+      id: name,
+      device: name,
       schema: this.#schema,
       metadata: this.#metadata,
       isSecret: ({ module, schemaPath, extensions }) =>
@@ -261,9 +283,14 @@ export function resource(kind: string, name: string, spec: object, more: object 
   return { kind, name, targets: ["r1"], spec, ...more };
 }
 
-function stateWith(items: DesiredDevice["items"]): DesiredState {
-  const device = { device: "r1", name: "r1", moduleSet: "", items, links: [] };
-  return { revision: 1, devices: new Map([["r1", device]]), services: new Map(), definitions: new Map() };
+function emptyDevice(name: string): DesiredDevice {
+  return { device: name, name, moduleSet: "", items: new Map(), links: [] };
+}
+
+/** Without services. A later device replaces an earlier one of the same name. */
+function stateWith(all: readonly DesiredDevice[]): DesiredState {
+  const devices = new Map(all.map(({ device, items }) => [device, { ...emptyDevice(device), items }]));
+  return { revision: 1, devices, services: new Map(), definitions: new Map() };
 }
 
 /** A node with a single child shares that child's line. */

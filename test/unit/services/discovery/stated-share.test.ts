@@ -4,6 +4,7 @@ import { mergeFindings } from "../../../../services/discovery/merge-findings.ts"
 import { misfitObjections } from "../../../../services/discovery/put-checks.ts";
 import { statedShare } from "../../../../services/discovery/stated-share.ts";
 import { StoredDocuments } from "../../../../services/discovery/stored-documents.ts";
+import { surveyValues } from "../../../../services/discovery/survey.ts";
 import { emptyLab, importedLab } from "../../../support/resources/imported.ts";
 import { type ResourceLab, resource } from "../../../support/resources/lab.ts";
 import { valueOf } from "../../../support/results.ts";
@@ -20,7 +21,7 @@ function shareOfOrigin(lab: ResourceLab, elsewhere: readonly string[] = []) {
   const stored = new StoredDocuments(all, (text) => Promise.resolve(text));
   const services = all.map(({ name }) => ({ name, resources: [], isResource: true }));
   const options = { origin: ORIGIN, stored, breathe: () => Promise.resolve() };
-  return statedShare({ ...lab.discoveryTarget, services }, options);
+  return statedShare(surveyValues({ ...lab.discoveryTarget, services }), options);
 }
 
 async function adoptAll(lab: ResourceLab) {
