@@ -7,17 +7,19 @@ import type { Result } from "../../../model/diagnostic.ts";
 import { inTurns } from "../../../runtime/in-turns.ts";
 import { type Submission, readSubmissionInSteps } from "../../../services/documents/documents.ts";
 import type { CacheContext } from "../caches.ts";
+import { decryptJson, encryptJson } from "./encrypted-json.ts";
 import { readFiles } from "./read-files.ts";
 import { isDefect } from "../defect.ts";
 
 type StoredSubmission = SubmissionDocument | EncryptedSubmission;
 
 export async function storeSubmission(
-  { store: { documents }, caches }: CacheContext,
+  { store, caches }: CacheContext,
   submission: SubmissionDocument,
 ): Promise<string> {
+  const { documents } = store;
   if (submission.files.length === 0) return documents.put(canonicalJson(submission));
-  const files = await documents.encrypt(JSON.stringify(submission.files));
+  const files = await encryptJson(store, submission.files);
   const services = instanceNames(await readFiles(caches, submission.files));
   return documents.put(
     canonicalJson({ ...submission, format: "tenure-submission/2", files, services } satisfies EncryptedSubmission),
@@ -34,7 +36,7 @@ export async function storedSubmission({ documents }: GraphStore, digest: string
 export async function decryptedSubmission(store: GraphStore, digest: string): Promise<SubmissionDocument> {
   const stored = await storedSubmission(store, digest);
   if (stored.format === "tenure-submission/1") return stored;
-  const files = JSON.parse(await store.documents.decrypt(stored.files)) as SubmissionDocument["files"];
+  const files = (await decryptJson(store, stored.files)) as SubmissionDocument["files"];
   return { ...stored, format: "tenure-submission/1", files };
 }
 

@@ -22,6 +22,7 @@ import { missedLineNotices } from "./missed-line-notices.ts";
 import { type Notice, asNotices } from "../../base/stored/notices.ts";
 import { compileRestore } from "./restore-version.ts";
 import { type StoredEdit, storeEdit } from "../../base/stored/stored-edit.ts";
+import { decryptJson } from "../../base/stored/encrypted-json.ts";
 import { findDevices } from "../../inventory/devices/find-device.ts";
 import { type ChangeContext, type ChangeRequest, startChange } from "./start-change.ts";
 import type { ProposalRequest } from "../../../contract/activities/plan.ts";
@@ -59,7 +60,7 @@ export async function compileStoredEdit(
   supposed?: readonly DesiredDevice[],
 ): Promise<CompiledSubmission> {
   const document = await readFormat<EditDocument>(context.read, digest, "tenure-edit/1");
-  const edit = JSON.parse(await context.store.documents.decrypt(document.edit)) as StoredEdit;
+  const edit = (await decryptJson(context.store, document.edit)) as StoredEdit;
   const present = await stateFor(await desiredNow(context.store), document.devices, []);
   const state = supposed === undefined ? present : unownedState(present, supposed);
   const keeperOf = secretKeepers({ ...context, agent });

@@ -8,14 +8,23 @@
  *     revert                mtu 1500       mtu 9000   mtu 1500
  *     pull                  mtu 1500       mtu 1500   mtu 1500
  */
-import type { PullRequest } from "../../../contract/api/pulls/routes.ts";
+import type { PullRequest, PulledFiles } from "../../../contract/api/pulls/routes.ts";
 import type { LastPull } from "../../../graph/access/origin-files-log.ts";
 import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { appendTo } from "../../../model/grouped.ts";
-import type { DocumentEdit } from "../../../services/pull/files/document-edits.ts";
-import { documentId } from "../../../services/pull/pull-sources.ts";
-import { decrypted, putEncrypted } from "./encrypted-json.ts";
+import { Directory, type FileChange, type PullFiles } from "../../../services/pull/files/directory.ts";
+import {
+  type DocumentEdit,
+  carryEdit,
+  concerns,
+  editsBetween,
+  reversed,
+  withChanges,
+} from "../../../services/pull/files/document-edits.ts";
+import { type NamedText, documentId } from "../../../services/pull/pull-sources.ts";
+import { decrypted, putEncrypted } from "./pull-documents.ts";
+import type { Moment } from "./pull-moment.ts";
 
 const FORMAT = "tenure-pulled-edits/1";
 /** A CI job may get a new directory for each run. */
@@ -28,12 +37,36 @@ interface Remembered extends DocumentEdit {
   readonly stamp: string;
 }
 
-export function placeOf({ origin = "", directory = "" }: PullRequest): Place {
-  return { origin, directory };
+/** Pulls into the files as they would be without the last pull, and carries the result into the real ones. */
+export async function withoutEarlierPull(
+  { context: { store }, held }: Moment,
+  request: PullFiles & Pick<PullRequest, "origin" | "directory" | "isPreview">,
+  pull: (files: readonly NamedText[]) => Promise<PulledFiles>,
+): Promise<PulledFiles> {
+  const { files, origin = "", directory = "" } = request;
+  const place = { origin, directory };
+  const earlier = await earlierEdits(store, place);
+  // The documents of a procedure's devices are not pulled, so their edits must stay.
+  const heldDevices = (await store.devices()).filter(({ id }) => held.has(id));
+  const kept = earlier.filter((edit) => concerns(edit, heldDevices));
+  const open = earlier.filter((edit) => !kept.includes(edit));
+  const undone = open.length === 0 ? [] : carried(request, open.map(reversed).reverse());
+  const own = withChanges(files, undone);
+  const pulled = await pull(own);
+  const result = withChanges(own, pulled.files);
+  const changes = undone.length === 0 ? pulled.files : carried(request, editsBetween(files, result));
+  if (request.isPreview !== true) await rememberEdits(store, place, [...kept, ...editsBetween(own, result)]);
+  return { ...pulled, files: changes };
+}
+
+function carried(files: PullFiles, edits: readonly DocumentEdit[]): readonly FileChange[] {
+  const directory = new Directory(files);
+  for (const edit of edits) carryEdit(directory, edit);
+  return directory.changes();
 }
 
 /** Without the edits of documents that were put since. A prune deletes an old record. */
-export async function earlierEdits(store: GraphStore, place: Place): Promise<readonly DocumentEdit[]> {
+async function earlierEdits(store: GraphStore, place: Place): Promise<readonly DocumentEdit[]> {
   const last = store.originFiles.table.pulls?.find((each) => isAt(each, place));
   const edits = last && ((await decrypted(store, FORMAT, last.edits)) as readonly Remembered[] | undefined);
   if (edits === undefined) return [];
@@ -42,7 +75,7 @@ export async function earlierEdits(store: GraphStore, place: Place): Promise<rea
 }
 
 /** They replace those of the last pull of that directory. */
-export async function rememberEdits(store: GraphStore, place: Place, edits: readonly DocumentEdit[]): Promise<void> {
+async function rememberEdits(store: GraphStore, place: Place, edits: readonly DocumentEdit[]): Promise<void> {
   const stampOf = await stampFinder(store);
   const stamped = edits.map((each): Remembered => ({ ...each, stamp: stampOf(each.id) }));
   const own = edits.length === 0 ? [] : [{ ...place, edits: await putEncrypted(store, FORMAT, stamped) }];

@@ -8,15 +8,6 @@ import type { Submission } from "../../../services/documents/documents.ts";
 import type { OutdatedReason } from "../../../services/inputs/outdated-reason.ts";
 import { type PresentInputs, outdatedReasons } from "../../../services/inputs/outdated.ts";
 import { contradictedEdits } from "../../../services/pull/contradicted-edits.ts";
-import { Directory, type FileChange } from "../../../services/pull/files/directory.ts";
-import {
-  type DocumentEdit,
-  carryEdit,
-  concerns,
-  editsBetween,
-  reversed,
-  withChanges,
-} from "../../../services/pull/files/document-edits.ts";
 import type { NamedText, PullNote, PullSources, TrialPut } from "../../../services/pull/pull-sources.ts";
 import { pull } from "../../../services/pull/pull.ts";
 import { put } from "../../../services/put/put.ts";
@@ -30,7 +21,7 @@ import { discoveryTargets } from "../../intent/services/discovery.ts";
 import { readPresentInputs } from "../../intent/services/lifecycle/outdated-services.ts";
 import { desiredNow } from "../../inventory/devices/current-desired.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
-import { earlierEdits, placeOf, rememberEdits } from "./earlier-pull.ts";
+import { withoutEarlierPull } from "./earlier-pull.ts";
 import { heldIn } from "./held-devices.ts";
 import { compareWithLastApplied, storedText } from "./last-applied.ts";
 import { compileLoad, goalAfter, presentGoal } from "./pull-goals.ts";
@@ -57,29 +48,12 @@ interface Caller {
   readonly onProgress: OnProgress;
 }
 
-/** Pulls into the files as they would be without the last pull, and carries the result into the real ones. */
 export async function pullFiles(server: ServerContext, request: PullRequest, caller: Caller): Promise<PulledFiles> {
   const moment = await presentMoment(server);
   if (request.load !== undefined) return pullAt(moment, request, caller);
-  const { store } = moment.context;
-  const { files, otherPaths = [] } = request;
-  const carried = async (edits: readonly DocumentEdit[]): Promise<readonly FileChange[]> => {
-    const directory = new Directory({ files, otherPaths, documents: await pulledDocuments(server, request) });
-    for (const edit of edits) carryEdit(directory, edit);
-    return directory.changes();
-  };
-  const earlier = await earlierEdits(store, placeOf(request));
-  // The documents of a procedure's devices are not pulled, so their edits must stay.
-  const held = (await store.devices()).filter(({ id }) => moment.held.has(id));
-  const kept = earlier.filter((edit) => concerns(edit, held));
-  const open = earlier.filter((edit) => !kept.includes(edit));
-  const undone = open.length === 0 ? [] : await carried(open.map(reversed).reverse());
-  const own = withChanges(files, undone);
-  const pulled = await pullAt(moment, { ...request, files: [...own] }, caller);
-  const result = withChanges(own, pulled.files);
-  const changes = undone.length === 0 ? pulled.files : await carried(editsBetween(files, result));
-  if (request.isPreview !== true) await rememberEdits(store, placeOf(request), [...kept, ...editsBetween(own, result)]);
-  return { ...pulled, files: changes };
+  const documents = await pulledDocuments(server, request);
+  const real = { ...request, otherPaths: request.otherPaths ?? [], documents };
+  return withoutEarlierPull(moment, real, (files) => pullAt(moment, { ...request, files: [...files] }, caller));
 }
 
 async function pullAt(

@@ -11,7 +11,7 @@ import { findDevices } from "../../inventory/devices/find-device.ts";
 import { refuseWithoutSpace } from "../../inventory/disk/new-work.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
-import { decrypted, putEncrypted } from "./encrypted-json.ts";
+import { decrypted, putEncrypted } from "./pull-documents.ts";
 import { pullFiles, pulledDocuments } from "./pull-files.ts";
 import { originOf } from "./pull-origin.ts";
 
@@ -52,5 +52,5 @@ export async function storedPull(store: GraphStore, digest: string): Promise<Pul
 async function stored(store: GraphStore, format: string, digest: string): Promise<unknown> {
   const value = await decrypted(store, format, digest);
   if (value !== undefined) return value;
-  throw notFound("unknown-document", `there are no pulled files ${digest}; a prune deletes them`, "tenure pull DIR");
+  throw notFound("unknown-document", `there are no pulled files ${digest}; a prune deletes them`, "repeat the pull");
 }

@@ -14,6 +14,7 @@ import { workingOn } from "../../../model/error-subject.ts";
 import { newRunId } from "../../base/new-id.ts";
 import { notFound } from "../../base/request-error.ts";
 import { noteProgress } from "../../base/run-progress.ts";
+import { findDocument } from "../../base/stored/find-document.ts";
 import { checkDiscoveryQuery, deviceDiscovery } from "../../intent/services/discovery.ts";
 import { findDevice, findDevices } from "../../inventory/devices/find-device.ts";
 import { refuseWithoutSpace } from "../../inventory/disk/new-work.ts";
@@ -73,9 +74,8 @@ async function discoverOne(
 }
 
 export async function storedDiscovery(store: GraphStore, digest: string): Promise<DeviceDiscovery> {
-  const isStored = /^[0-9a-f]{64}$/u.test(digest) && (await store.documents.has(digest));
-  const text = isStored ? await store.documents.getText(digest) : "";
-  if (!text.startsWith(`{"format":"${FORMAT}"`))
+  const found = (await findDocument(store, FORMAT, digest)) as { readonly discovery: DeviceDiscovery } | undefined;
+  if (found === undefined)
     throw notFound("unknown-document", `there are no findings ${digest}; a prune deletes them`, "tenure discover");
-  return (JSON.parse(text) as { readonly discovery: DeviceDiscovery }).discovery;
+  return found.discovery;
 }
