@@ -7,10 +7,9 @@
  */
 import { subtreeRoots } from "../../../model/path.ts";
 import type { ConfigNode } from "../../../resources/mapping/config-node.ts";
-import { locate } from "../../../resources/mapping/native-subtrees.ts";
 import type { DiscoveryTarget } from "../../discovery/trials.ts";
-import { type DataMap, textMember } from "../data/document-data.ts";
-import { configRoot, subtreesOf } from "./reread-native.ts";
+import type { DataMap } from "../data/document-data.ts";
+import { configRoot, locateSubtree, subtreesOf } from "./reread-native.ts";
 
 interface Candidate {
   readonly data: DataMap;
@@ -34,8 +33,7 @@ export function partnerFinder<T extends Candidate>(
 
 function presentPaths(document: DataMap, root: ConfigNode): readonly string[] {
   return subtreesOf(document).flatMap((subtree) => {
-    const path = textMember(subtree, "path");
-    const { node } = path.includes("${") ? {} : locate(root, path, "");
+    const { node } = locateSubtree(root, subtree);
     return node?.exists() === true ? node.text : [];
   });
 }

@@ -19,12 +19,11 @@ export function rereadNative(stored: DataMap, service: string, target: Discovery
   const isOmitted = (path: string): boolean => !own.has(path) && (!isExclusive || withheld(path) !== undefined);
   const root = configRoot(target);
   const reread = (subtree: Data): readonly Data[] => {
-    const path = textMember(subtree, "path");
-    const { node, member: entry } = path.includes("${") ? {} : locate(root, path, "");
+    const { node, member: entry } = locateSubtree(root, subtree);
     if (node === undefined) return [subtree];
     if (entry !== undefined) return node.member(entry).exists() ? [subtree] : [];
     const read = nativeSubtree(node, { schema, isSecret, isOmitted });
-    return read === undefined ? [] : [{ ...(escapedSpec(read) as DataMap), path }];
+    return read === undefined ? [] : [{ ...(escapedSpec(read) as DataMap), path: textMember(subtree, "path") }];
   };
   const subtrees = subtreesOf(stored).flatMap(reread);
   return subtrees.length === 0 ? undefined : { ...stored, spec: { subtrees } };
@@ -32,6 +31,12 @@ export function rereadNative(stored: DataMap, service: string, target: Discovery
 
 export function configRoot({ schema, desired }: DiscoveryTarget): ConfigNode {
   return new ConfigNode(newMapping({ schema, desired: new SubmissionView(schema, desired) }, true));
+}
+
+/** Finds nothing for a path with an expression. */
+export function locateSubtree(root: ConfigNode, subtree: Data): ReturnType<typeof locate> {
+  const path = textMember(subtree, "path");
+  return path.includes("${") ? {} : locate(root, path, "");
 }
 
 /** Empty for a document of another kind. */
