@@ -240,6 +240,11 @@ export interface ModelFamily {
    * filter, must not match.
    */
   readonly partLists?: Readonly<Partial<Record<"Interface" | "VRF", RegExp>>>;
+  /**
+   * The outermost lists whose entries are filters, with or without a kind: ACLs, policies and the lists that those use. It
+   * matches paths without modules and keys. Default: the guess of the generic family.
+   */
+  readonly filterLists?: RegExp;
   /** Refuses what the device would not commit, although its modules allow it. A Native resource is not checked. */
   readonly refuseCommitFailures?: (change: MappedChange) => void;
   /** Matches the paths of supporting nodes without which the device commits no object. A notation cannot omit them. */

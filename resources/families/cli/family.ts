@@ -23,12 +23,16 @@ function kindsOf(platform: Platform): ModelFamily["kinds"] {
   };
 }
 
+const FILTER_LISTS =
+  /^\/(?:[\w-]*(?:access|prefix|community)-list(?:-seq|-extended)?|(?:route|class|policy)-map|peer-filter)$/u;
+
 export const iosCli: ModelFamily = {
   name: "ios-cli",
   version: 1,
   recognises: ({ module }) => module === "tenure-cli",
   fits: (names) => isDialectOf("ios", names),
   kinds: kindsOf("ios"),
+  filterLists: FILTER_LISTS,
   configSchema: iosConfig,
 };
 
@@ -38,5 +42,6 @@ export const eosCli: ModelFamily = {
   recognises: ({ module }) => module === "tenure-cli",
   fits: (names) => isDialectOf("eos", names),
   kinds: kindsOf("eos"),
+  filterLists: FILTER_LISTS,
   configSchema: eosConfig,
 };

@@ -37,5 +37,6 @@ export const frr: ModelFamily = {
     }),
     BGPDynamicPeer: dynamicPeerCapability,
   },
+  filterLists: /^\/(?:[\w-]*(?:access|prefix|community)-list|route-map|pbr-map-seq)$/u,
   configSchema: z.strictObject({}),
 };

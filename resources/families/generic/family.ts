@@ -22,5 +22,8 @@ export const generic: ModelFamily = {
     ...["customer", "epipe", "ies", "sdp", "vpls", "vprn"].map((list) => `configure/service/${list}`),
     ...["ip-filter", "ipv6-filter", "mac-filter"].map((list) => `configure/filter/${list}`),
   ],
+  // Any model, by the name of the list or of its container.
+  filterLists:
+    /(?:(?:filter|acl|policy|community|as-path|(?:access|prefix)-list)(?:-(?:list|set|group|statement|definition|seq))?|prefix-set|(?:route|policy|class)-map|-lists?\/(?:standard|extended|expanded|prefixes))$/u,
   configSchema: z.strictObject({}),
 };

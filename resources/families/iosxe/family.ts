@@ -58,6 +58,8 @@ export const iosxe: ModelFamily = {
     LLDP: lldpCapability,
     Banner: bannerCapability,
   },
+  filterLists:
+    /^\/native\/(?:route-map|policy\/(?:class|policy)-map|(?:(?:ip|ipv6|mac)\/)?(?:as-path\/)?[\w-]*(?:access|prefix|community)-lists?(?:\/[\w-]+)*)$/u,
   nativeFeatures: {
     EVPN: ["native/l2vpn"],
     Multicast: ["native/ip/pim", "native/ip/multicast-routing", "native/ip/igmp"],

@@ -64,6 +64,8 @@ export const junos: ModelFamily = {
     LLDP: lldpCapability,
     Banner: bannerCapability,
   },
+  filterLists:
+    /^\/configuration\/(?:policy-options\/(?:[\w-]+-list|policy-statement|community|as-path(?:-group)?)|firewall\/(?:[\w-]+\/)*[\w-]*filter)$/u,
   nativeFeatures: {
     Multihoming: ["configuration/interfaces/interface/esi"],
     Multicast: inProtocols("pim", "igmp", "igmp-snooping", "mld", "mld-snooping", "msdp"),

@@ -66,6 +66,8 @@ export const srlinux: ModelFamily = {
     Banner: bannerCapability,
   },
   bridges: bridgesOf,
+  filterLists:
+    /^\/(?:routing-policy\/[\w-]+|acl\/(?:[\w-]+\/)*[\w-]*(?:filter|prefix-list)|qos\/(?:[\w-]+\/)*[\w-]+-policy)$/u,
   nativeFeatures: {
     Multihoming: [
       "srl_nokia-system:system/network-instance/protocols/evpn/ethernet-segments/bgp-instance/ethernet-segment",

@@ -87,7 +87,7 @@ function decideStays(
   const fate = fateOf(owned, stays);
   // Children come first, so that a chain of entries is decided in one pass.
   let undecided = open.sort((a, b) => b.link.path.length - a.link.path.length);
-  const filters = grouped(owned.values(), ({ path }) => filterOf(path) ?? "");
+  const filters = grouped(owned.values(), ({ path }) => filterOf(draft.schema, path) ?? "");
   for (let before = -1; before !== stays.size; ) {
     before = stays.size;
     for (const [filter, links] of filters)
@@ -118,7 +118,7 @@ function keepUsedFilter(
   stays: Map<string, Stay>,
   needing: (path: string) => readonly string[],
 ): void {
-  const staying = links.filter(({ path }) => stays.has(path) && filterEntryOf(path) === path);
+  const staying = links.filter(({ path }) => stays.has(path) && filterEntryOf(draft.schema, path) === path);
   if (staying.length === 0) return;
   const released = new Set(links.map(({ path }) => path));
   const swept = new Set(links.filter(({ scope }) => scope === "subtree").map(({ path }) => path));
@@ -130,7 +130,7 @@ function keepUsedFilter(
   if (use === undefined) return;
   const reason = use.keepers.length > 0 ? "linked" : "referenced";
   for (const path of released)
-    if (!stays.has(path)) stays.set(path, { ...use, reason, isPart: filterEntryOf(path) !== path });
+    if (!stays.has(path)) stays.set(path, { ...use, reason, isPart: filterEntryOf(draft.schema, path) !== path });
   const unowned = draft.subtree(filter).filter((path) => !released.has(path) && !hasOwner(draft, path));
   for (const path of unowned) if (isWithin(path, swept) && draft.item(path)?.item.kind !== "order") draft.retain(path);
 }
@@ -308,11 +308,13 @@ function releaseRetained(
   for (let again = true; again; ) {
     again = false;
     const retained = draft.retained();
-    const filters = new Set(retained.flatMap((path) => (filterEntryOf(path) === path && filterOf(path)) || []));
+    const filters = new Set(
+      retained.flatMap((path) => (filterEntryOf(draft.schema, path) === path && filterOf(draft.schema, path)) || []),
+    );
     const causes = new Map(Array.from(filters, (filter) => [filter, causeInFilter(filter)]));
     for (const path of retained) {
       if (!exists(path) || isTypeOfRetained(draft, path)) continue;
-      const filter = filterOf(path) ?? "";
+      const filter = filterOf(draft.schema, path) ?? "";
       const concerned = causes.has(filter) ? causes.get(filter) : causeAt(path);
       if (concerned === undefined) continue;
       for (const each of [path, ...stillReferring(path)]) draft.addToReadSet(each);

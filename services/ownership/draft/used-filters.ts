@@ -2,15 +2,16 @@
  * A filter that loses its owner while it is in use stays whole, and is deleted whole with its last user. A part of it
  * would pass other traffic: `route-map IN permit 10` with `on-match goto 20` accepts every route without entry 20.
  *
- * Filters are told by their paths, because their service has ended when they are deleted, and many have no kind.
+ * The family names the lists of filters, because their service has ended when they are deleted, and many have no kind.
  */
+import { getOrCreate } from "../../../model/grouped.ts";
+import { localName } from "../../../model/path.ts";
 import { pathSegments } from "../../../model/paths/path-text.ts";
+import type { Schema } from "../../../model/schema.ts";
+import { GENERIC_FAMILY, familyOf } from "../../../resources/families.ts";
 import type { Keeper } from "../explanation.ts";
 import type { DeviceDraft } from "./device-draft.ts";
 
-/** The outermost list of a path, by its name or that of its container. */
-const FILTER_LIST =
-  /^[^[]*(?:(?:filter|acl|policy|community|as-path|(?:access|prefix)-list)(?:-(?:list|set|group|statement|definition|seq))?|prefix-set|(?:route|policy|class|pbr)-map|-lists?\/(?:standard|extended|expanded|prefixes))\[/u;
 const SEQUENCE_KEY = /(?<=\])\[(?:seq|no)='\d+'\]$/u;
 
 export interface FilterUse {
@@ -18,17 +19,33 @@ export interface FilterUse {
   readonly referrers: readonly string[];
 }
 
+/** By the path of an outermost list. */
+const knownLists = new WeakMap<Schema, Map<string, boolean>>();
+
+/** A device may have modules of several families, such as OpenConfig beside its own, so the list's module decides. */
+function isFilterList(schema: Schema, list: string): boolean {
+  const segments = pathSegments(list);
+  const module = schema.roots.get(segments[0] ?? "")?.module;
+  const family = familyOf([...schema.roots.values()].filter((root) => root.module === module));
+  const pattern = family?.filterLists ?? GENERIC_FAMILY.filterLists;
+  return pattern?.test(`/${segments.map(localName).join("/")}`) === true;
+}
+
 /** The outermost entry of the filter in which a node lies. A route map has several. */
-export function filterEntryOf(path: string): string | undefined {
-  if (!FILTER_LIST.test(path)) return undefined;
+export function filterEntryOf(schema: Schema, path: string): string | undefined {
+  const keys = path.indexOf("[");
+  if (keys < 0) return undefined;
+  const list = path.slice(0, keys);
+  const known = getOrCreate(knownLists, schema, () => new Map<string, boolean>());
+  if (!getOrCreate(known, list, () => isFilterList(schema, list))) return undefined;
   const segments = pathSegments(path);
   const depth = segments.findIndex((segment) => segment.endsWith("]")) + 1;
   return `/${segments.slice(0, depth).join("/")}`;
 }
 
 /** The path whose `subtree` is the filter in which a node lies. */
-export function filterOf(path: string): string | undefined {
-  return filterEntryOf(path)?.replace(SEQUENCE_KEY, "");
+export function filterOf(schema: Schema, path: string): string | undefined {
+  return filterEntryOf(schema, path)?.replace(SEQUENCE_KEY, "");
 }
 
 /** `needing` gives the leafrefs that need a node. A service that adds to a filter does not use it. */

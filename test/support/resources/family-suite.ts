@@ -11,6 +11,7 @@ import type { Schema } from "../../../model/schema.ts";
 import { withoutPauses } from "../../../model/steps.ts";
 import { type DataTree, emptyTree } from "../../../model/tree.ts";
 import { judgeChange } from "../../../plan/validation-findings.ts";
+import { entriesOf } from "../../../resources/family.ts";
 import { replaceableLists } from "../../../resources/lists.ts";
 import { resourceKey } from "../../../resources/read-resources.ts";
 import { missingFields } from "./covers.ts";
@@ -19,6 +20,7 @@ import { evaluateRule, judgeDevice } from "../../../analysis/compliance/evaluate
 import { ruleAnswer } from "../../../analysis/compliance/rule-answer.ts";
 import { readServiceDocuments } from "../../../services/documents/documents.ts";
 import { nodeReader } from "../../../analysis/query/node-reader.ts";
+import { filterOf } from "../../../services/ownership/draft/used-filters.ts";
 import { waitingConditions } from "../../../services/resources/conditions.ts";
 import { diagnosticsOf, valueOf } from "../results.ts";
 import { missingYanglintProgram } from "../yanglint.ts";
@@ -247,6 +249,13 @@ export function familySuite(set: FamilyCase): void {
       ]);
     for (const address of ["10.7.0.0/31", "10.7.0.255/32", "10.7.1.0/23", "10.7.0.255/23"])
       expect((await lab.compile(port(address))).kind, address).toBe("ok");
+  });
+
+  test("the family's lists of filters have the objects of the filter kinds, and no others", async () => {
+    const lab = await labWith(documentsOf(samples));
+    for (const kind of new Set(samples.map((each) => each.kind)))
+      for (const { text } of entriesOf(lab.read(kind)))
+        expect.soft(filterOf(lab.tree().schema, text) !== undefined, text).toBe(KINDS.get(kind)!.isFilter === true);
   });
 
   test("an existing object keeps the values of omitted fields", async () => {

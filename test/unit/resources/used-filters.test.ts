@@ -1,5 +1,6 @@
 /** A filter that loses its document while it is in use stays whole, until its last user is removed. */
 import { describe, expect, test } from "vitest";
+import { filterOf } from "../../../services/ownership/draft/used-filters.ts";
 import { cliLab } from "../../support/resources/cli-lab.ts";
 import { importedLab } from "../../support/resources/imported.ts";
 import { type ResourceLab, resource } from "../../support/resources/lab.ts";
@@ -91,4 +92,12 @@ test.for([
   await lab.put([resource("Native", "more", { subtrees: [{ path, value }] })]);
   lab.remove("more");
   expect(lab.text()).toBe(before);
+});
+
+test("an SNMP community is no filter, although its list is named like a BGP community's", async () => {
+  const { lab } = await cliLab("ios", "snmp-server community text ro\nip prefix-list OWN seq 5 permit 10.0.0.0/8\n");
+  const entries = [...lab.desired.items].filter(([, { item }]) => item.kind === "entry").map(([path]) => path);
+  const filters = new Set(entries.flatMap((path) => filterOf(lab.tree().schema, path) ?? []));
+  expect(entries).toContainEqual(expect.stringContaining("snmp-server-community["));
+  expect([...filters]).toEqual([expect.stringContaining("OWN")]);
 });
