@@ -1,4 +1,5 @@
 /** The plan of one service needs no block for it, if a remark beside its devices can say what their diffs do not. */
+import type { PlainJson } from "../../documents/plain-json.ts";
 import type { PlanHeader, PlanSection, PlannedInstance } from "../../documents/plan-document.ts";
 import { isContent } from "../../text/value-text.ts";
 import { targetLines } from "../header-review.ts";
@@ -63,6 +64,11 @@ function unshownParameters({ before, after }: PlannedInstance): readonly DiffLin
   }
   const lines = parameterLines(before.parameters, after.parameters);
   if (lines.filter(({ kind }) => kind !== "context").length !== 1) return undefined;
-  if (isResource) return lines.filter(({ text }) => text.startsWith("exclusive "));
+  if (isResource) return parameterLines(exclusivity(before.parameters), exclusivity(after.parameters));
   return lines.length === 1 ? lines : undefined;
+}
+
+function exclusivity(parameters: PlainJson | undefined): PlainJson {
+  const exclusive = isContent(parameters) ? parameters["exclusive"] : undefined;
+  return exclusive === undefined ? {} : { exclusive };
 }
