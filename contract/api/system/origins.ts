@@ -73,7 +73,7 @@ export const originStatus = z
       .object({ values: z.int(), devices: strings })
       .optional()
       .describe(
-        "The values that were added outside the files, and that no service states. On a device that the origin states only in part, those since its last put.",
+        "The values that were added outside the files, and that no service states. On a device that the origin mostly leaves out, those since its last put.",
       ),
     branch: z
       .object({
