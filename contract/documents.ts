@@ -7,7 +7,7 @@ import type { DiagnosticSeverity } from "../model/diagnostic.ts";
 import type { Item } from "../model/item.ts";
 import type { ScopeReport } from "../plan/device/scope/scope-report.ts";
 import type { PlannedDefinition, PlannedInstance, PlannedUpgrade } from "../plan/documents/plan-document.ts";
-import type { PutNotes } from "../plan/documents/difference.ts";
+import type { PutDirectories, PutNotes } from "../plan/documents/difference.ts";
 import type { Explanation } from "../services/ownership/explanation.ts";
 import type { DeviceWish } from "../services/ownership/device-wish.ts";
 import type { SealedValue } from "../model/value.ts";
@@ -78,7 +78,7 @@ export interface ShownDocument extends ShownLines {
 }
 
 /** What a person reads of a proposal before any plan: what changes, goes and stays, and why. */
-export interface ProposalDocument extends PutNotes {
+export interface ProposalDocument extends PutNotes, PutDirectories {
   readonly format: "tenure-proposal/1";
   readonly kind: "put" | "remove" | "rollback" | "edit";
   /** Revision that a rollback returns to. */

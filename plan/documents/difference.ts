@@ -48,3 +48,9 @@ export const putNotes = z.strictObject({
   notices: optional(texts, "Warnings about the submitted documents."),
 });
 export type PutNotes = Stored<typeof putNotes>;
+
+/** A proposal has this, and a header does not, because earlier releases refuse new members there. */
+export interface PutDirectories {
+  /** The origins that were put. Only if something is not corrected. */
+  readonly directories?: readonly string[] | undefined;
+}

@@ -1,5 +1,6 @@
 /** Builds a plan's review. Devices with identical changes share a block, and identical notes are stated once. */
 import { type Group, groupBy, grouped } from "../../model/grouped.ts";
+import type { PutDirectories } from "../documents/difference.ts";
 import type { PlanHeader, PlanSection } from "../documents/plan-document.ts";
 import { isUndecided } from "../finding.ts";
 import { counted } from "../text/value-text.ts";
@@ -31,7 +32,7 @@ import { shownCause } from "./shown-cause.ts";
 import { splitUnreadChanges } from "./unread-devices.ts";
 
 export function reviewPlan(
-  header: PlanHeader,
+  header: PlanHeader & PutDirectories,
   sections: readonly PlanSection[],
   cut?: Abridged,
   orders: PlanListOrders = {},

@@ -36,6 +36,8 @@ export function originStateText({
   return [...parts, ...(unknown.length > 0 ? ["the rest is unknown"] : [])].join("; ");
 }
 
+const ANY_DIRECTORY = "tenure pull DIR";
+
 const DIFFERENCES = {
   changed: "differs from its file",
   removed: "is removed, but has a file",
@@ -50,14 +52,19 @@ export function changedServiceText({ difference, cause }: ChangedService): strin
 /** For a plan that changes desired state without the files of these origins. */
 export function behindLines(origins: readonly string[] = []): readonly string[] {
   if (origins.length === 0) return [];
-  const commands = [...new Set(origins.map(pullCommand))].join("; ");
-  return [`This change is not in the files of ${namesText(origins)}. After it is applied, run: ${commands}`];
+  return [
+    `This change is not in the files of ${namesText(origins)}. After it is applied, run: ${pullCommands(origins)}`,
+  ];
+}
+
+export function pullCommands(origins: readonly string[]): string {
+  return origins.length === 0 ? ANY_DIRECTORY : [...new Set(origins.map(pullCommand))].join("; ");
 }
 
 /** An origin is an absolute path, or REPOSITORY/DIRECTORY. For the latter, the command is for the root of a checkout. */
 export function pullCommand(origin: string): string {
   const directory = origin.startsWith("/") ? origin : origin.split("/").slice(1).join("/");
-  if (directory === "") return "tenure pull DIR";
+  if (directory === "") return ANY_DIRECTORY;
   const path = directory.replace(/^-/u, "./-");
   return `tenure pull ${/^[\w./-]+$/u.test(path) ? path : shellWord(path)}`;
 }

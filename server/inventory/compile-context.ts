@@ -46,7 +46,13 @@ export interface CompiledSubmission {
   /** What a put leaves out, undoes and adopts. */
   readonly terms?: Pick<
     ProposalDocument,
-    "unchanged" | "skippedDevices" | "adopted" | "restoredVersion" | "leftOut" | Exclude<keyof PutNotes, "notices">
+    | "unchanged"
+    | "skippedDevices"
+    | "adopted"
+    | "restoredVersion"
+    | "leftOut"
+    | "directories"
+    | Exclude<keyof PutNotes, "notices">
   > & { readonly notices?: readonly Notice[] };
 }
 

@@ -162,6 +162,12 @@ test("an origin without a commit is behind after a load, until it is pulled and 
   expect(await originOf("m")).toMatchObject({ state: "up-to-date" });
   await net.drift("m1", "vlan 40", "name cctv");
   expect(await originOf("m")).toMatchObject({ state: "changed", changedServices: [{ difference: "overridden" }] });
+  const hint = "write it into the files: tenure pull m\n";
+  net.edit("devices/m1.yaml", "name: desks-m", "name: office");
+  expect(await net.tenure(0, "service", "put", net.path, "--origin", "net/m", "--preview")).toContain(hint);
+  const put = await net.put("--origin", "net/m");
+  expect(put.text).toContain(hint);
+  expect(JSON.stringify(await site.api.get(`/plans/${put.plan}/review`))).toContain(hint.trim());
 });
 
 test("an origin that states part of a device is behind after a load only until its next put", async () => {

@@ -49,7 +49,8 @@ function warnIfUnreported(session: Session, { reportError }: CiJobView): void {
 export async function showPreview(session: Session, job: string, form: "full" | "brief" = "full"): Promise<CiJobView> {
   const view = await plannedJob(session, job);
   const { fetchPlan } = await import("../plans/plan-file.ts");
-  const review = reviewDocuments(await fetchPlan(session, job, view.header ?? ""));
+  const documents = await fetchPlan(session, job, view.header ?? "");
+  const review = reviewDocuments({ ...documents, directories: [`${view.repository}/${view.directory}`] });
   session.result(view, () =>
     paragraphs<TextLine>([
       [{ text: `Plan for ${view.directory} at ${commitText(view.commit)}`, style: "heading" }],

@@ -8,6 +8,7 @@ import { reviewPlan } from "../../../plan/review/review-plan.ts";
 import { reviewProcedure } from "../../../plan/review/review-procedure.ts";
 import { type TextLine, paragraphs, reviewText } from "../../../plan/review/review-text.ts";
 import type { Abridged } from "../../../plan/review/services/definition-lines.ts";
+import type { PutDirectories } from "../../../plan/documents/difference.ts";
 import { needsApproval } from "../../../plan/documents/plan-document.ts";
 import { behindLines } from "../../../plan/text/origin-text.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
@@ -42,11 +43,11 @@ function abridged(plan: string, { full }: Extent): Abridged | undefined {
 
 const MAX_UNKNOWN_FIELDS = 5;
 
-export function reviewDocuments(documents: PlanDocuments, cut?: Abridged): PlanDisplay["review"] {
-  const { header, sections, orders, unknownFields, previews = new Map() } = documents;
+export function reviewDocuments(documents: PlanDocuments & PutDirectories, cut?: Abridged): PlanDisplay["review"] {
+  const { header, sections, orders, unknownFields, directories, previews = new Map() } = documents;
   const review =
     header.procedure === undefined
-      ? reviewPlan(header, sections, cut, orders)
+      ? reviewPlan({ ...header, directories }, sections, cut, orders)
       : reviewProcedure(header, header.procedure, { previews, cut, orders });
   if (unknownFields === undefined) return review;
   const text =
@@ -62,7 +63,7 @@ export function reviewDocuments(documents: PlanDocuments, cut?: Abridged): PlanD
 
 export function planDisplay(plan: PlanDetail, documents: PlanDocuments, extent: Extent = {}): Display {
   const cut = abridged(plan.plan, extent);
-  const stored = reviewDocuments(documents, cut);
+  const stored = reviewDocuments({ ...documents, directories: plan.directories }, cut);
   const cautions = splitCautions(plan);
   const whole = withWarnings({ ...stored, blocks: asRevertOf(plan.reverts, stored.blocks) }, cautions.warnings);
   const showAll = `tenure plan show ${plan.plan} --full`;

@@ -201,6 +201,7 @@ export const planDetail = planSummary
     exceptions: z.array(z.object({ calendar: z.string(), message: z.string() })).optional(),
     exceptionHint: text.describe("While a calendar is closed for it: how it can get an exception."),
     leavesBehind: strings.optional().describe("Of an open plan: the origins whose files lack its change."),
+    directories: strings.optional().describe("Of a put that lists something as not corrected: its origins."),
     lateDevices: strings.optional().describe("Of a partial plan: the devices that get its change by themselves."),
     procedure: procedureStatus.optional(),
     next: z.array(nextCommand).optional().describe("Commands that continue a failed or stale plan."),

@@ -1,5 +1,6 @@
 /** The differences that a put leaves or undoes, as sentences. */
-import type { Difference, FileRemedy, PutNotes } from "../../documents/difference.ts";
+import type { Difference, FileRemedy, PutDirectories, PutNotes } from "../../documents/difference.ts";
+import { pullCommands } from "../../text/origin-text.ts";
 import { revisionText } from "../../text/revision-text.ts";
 import { counted, namesText, valueText } from "../../text/value-text.ts";
 import { deviceRanges } from "../device-ranges.ts";
@@ -9,7 +10,6 @@ import type { ReviewBlock } from "../review.ts";
 import { fileEditsText } from "../../text/override-text.ts";
 import { documentLabel } from "./document-label.ts";
 
-const KEEP = "To keep the present state, write it into the files: tenure pull DIR";
 const NOT_REPAIRED = "A paused service or device is not repaired, nor is a node that a rule only depends on.";
 
 /** By requirement. Any other is a position. */
@@ -88,7 +88,10 @@ function notCorrectedLines(difference: Difference): readonly string[] {
 }
 
 /** Empty if there is nothing to list. */
-export function notCorrectedBlocks({ notCorrected = [] }: PutNotes): readonly ReviewBlock[] {
+export function notCorrectedBlocks({
+  notCorrected = [],
+  directories = [],
+}: PutNotes & PutDirectories): readonly ReviewBlock[] {
   const listed = notCorrected.filter(({ reason }) => reason !== "unreadable");
   const repairable = listed.filter((each) => each.reason !== "paused" && remedyOf(each)?.kind !== "definition");
   const names = new Set(repairable.map(({ service }) => service));
@@ -96,7 +99,7 @@ export function notCorrectedBlocks({ notCorrected = [] }: PutNotes): readonly Re
   const isDecided = listed.some(({ reason }) => reason === "override" || reason === "revert");
   const notes = [
     ...listed.flatMap(notCorrectedLines),
-    ...(isDecided ? [KEEP] : []),
+    ...(isDecided ? [`To keep the present state, write it into the files: ${pullCommands(directories)}`] : []),
     ...(names.size === 0 ? [] : [remedy, NOT_REPAIRED]),
   ];
   return notes.length === 0 ? [] : [{ title: "Not corrected", devices: [], lines: [], notes }];

@@ -30,7 +30,7 @@ export async function putNotes(
   { context, choice }: CompiledPut,
   proposal: Proposal,
 ): Promise<NonNullable<CompiledSubmission["terms"]>> {
-  const { instances, stored, warnings } = documents;
+  const { instances, stored, warnings, submission } = documents;
   const { body, devices } = proposal;
   const { inventory } = context.nextInputs;
   const [put, planned] = [new Set(body.services.map(({ name }) => name)), new Set(devices)];
@@ -54,6 +54,7 @@ export async function putNotes(
   };
   return {
     ...(unchanged.length > 0 && { unchanged: { services: unchanged.length, devices: theirs.length, unread } }),
+    ...(lists.notCorrected.length > 0 && submission.directories && { directories: submission.directories }),
     ...Object.fromEntries(Object.entries(lists).filter(([, list]) => list.length > 0)),
   };
 }

@@ -25,6 +25,7 @@ import { shortCommit } from "../../../contract/commit.ts";
 import { temporalWait } from "./temporal-outage.ts";
 import { WEAK_TRANSPORTS } from "../../../plan/text/device-limits.ts";
 import { staleSummary } from "./staleness/stale-summary.ts";
+import type { HeaderNotes } from "../../../plan/documents/early-format.ts";
 import { noteWarnings } from "../../../plan/review/header-notes.ts";
 import { type Reason, reasonMessages } from "../../../plan/review/reason.ts";
 import { summaryUrl } from "./temporal-links.ts";
@@ -45,6 +46,7 @@ import { type ChangeReader, changeDetail, changeReader, changeSummary } from "./
 import { isOpen, isUndecided } from "../../../plan/lifecycle/change.ts";
 import { mayLast } from "./decisions/change-approval.ts";
 import { keptWindow } from "./decisions/kept-window.ts";
+import { putDirectories } from "../../base/stored/put-directories.ts";
 import { originsLeftBehind } from "./origins-behind.ts";
 import { possibleApprovers } from "./decisions/possible-approvers.ts";
 
@@ -131,6 +133,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     ...(await unlessPruned(calendarFacts(context, view))),
     procedure: await unlessPruned(procedureStatus(store, view)),
     leavesBehind: isUndecided(view) ? await unlessPruned(originsLeftBehind(context, view.plan)) : undefined,
+    ...(await putDirectories(store, header)),
     lateDevices: late.length === 0 ? undefined : late,
     next: line.isPlannedAgain ? undefined : await nextCommands(context, view, { ...line, outcomes }),
   };
@@ -147,6 +150,12 @@ function staleRemarks({ staleBecause, policy, isPlannedAgain: isReplaced }: Plan
   if (isReplaced === true) return [`it is out of date and will be planned again: ${staleBecause.join("; ")}`];
   const where = policy === "per-device" ? " for the affected devices" : "";
   return [`it is out of date and will be refused${where}: ${staleBecause.join("; ")}`];
+}
+
+async function omittedNoteWarnings(store: GraphStore, digest: string, notes?: HeaderNotes): Promise<readonly string[]> {
+  if (notes === undefined) return [];
+  const header = await readHeader(store, digest);
+  return noteWarnings({ ...notes, ...(await putDirectories(store, { ...header, ...notes })) });
 }
 
 async function remarksOn(
@@ -175,7 +184,7 @@ async function remarksOn(
       ...((await unlessPruned(lapsedExceptionWarnings(store, view))) ?? []),
       ...((await unlessPruned(zoneWarnings(context, view))) ?? []),
       ...((await unlessPruned(movedChangeWarnings(context, plan))) ?? []),
-      ...noteWarnings(parts?.notes),
+      ...(await omittedNoteWarnings(store, plan.digest, parts?.notes)),
       ...overrides.map(
         (id) => `its commit does not descend from ${shortCommit(id)} and may undo it (--allow-diverged)`,
       ),

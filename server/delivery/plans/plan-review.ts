@@ -18,6 +18,7 @@ import { breathe } from "../../../runtime/in-turns.ts";
 import type { PlanHeader } from "../../../plan/documents/plan-document.ts";
 import { previewDigests } from "../../../plan/procedure/steps.ts";
 import { asRevertOf } from "../../../plan/review/shown-cause.ts";
+import { putDirectories } from "../../base/stored/put-directories.ts";
 import { planSubject } from "../../base/stored/plan-subject.ts";
 
 interface Form extends Pick<PlanReview, "terms" | "blocks" | "foldedWarnings"> {
@@ -110,7 +111,8 @@ async function prepare(context: ServerContext, digest: string, reverts: string |
   }
   const orders = await ordersOf(context, used);
   const size = [...sections.values()].reduce((sum, { length }) => sum + length, 0);
-  const stored = await runJob("reviewSections", { header, previews, sections, orders }, size);
+  const located = { ...header, ...(await putDirectories(context.store, header)) };
+  const stored = await runJob("reviewSections", { header: located, previews, sections, orders }, size);
   const review = { ...stored, blocks: asRevertOf(reverts, stored.blocks) };
   const full = formOf(review);
   await breathe();

@@ -1,5 +1,6 @@
 /** The work on a plan's documents that takes seconds if the plan is large. Inputs and results are plain data. */
 import { type Result, ok } from "../../../../model/diagnostic.ts";
+import type { PutDirectories } from "../../../../plan/documents/difference.ts";
 import type { PlanHeader, PlanSection } from "../../../../plan/documents/plan-document.ts";
 import { type PlanListOrders, listsToOrder } from "../../../../plan/review/list-orders.ts";
 import type { PlanReview } from "../../../../plan/review/review.ts";
@@ -14,7 +15,7 @@ export interface StoredSection {
 }
 
 interface ReviewInput {
-  readonly header: PlanHeader;
+  readonly header: PlanHeader & PutDirectories;
   /** Of a procedure: the headers of its steps, by digest. */
   readonly previews: ReadonlyMap<string, PlanHeader>;
   /** By digest. They have passed `checkSection`. */

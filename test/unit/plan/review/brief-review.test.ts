@@ -154,6 +154,15 @@ test.each([
   expect(notes[0]).toContain(`service s on r1: ${text},`);
 });
 
+test.each([
+  [["net/network"], "tenure pull network"],
+  [["/srv/net/ams", "/srv/net/fra"], "tenure pull /srv/net/ams; tenure pull /srv/net/fra"],
+])("an override comes with the pull of the directories %j", (directories, command) => {
+  const notCorrected = [{ service: "s", reason: "override", path: leaf(1), required: 9000 }];
+  const [{ notes }] = notCorrectedBlocks({ notCorrected, directories });
+  expect(notes).toContain(`To keep the present state, write it into the files: ${command}`);
+});
+
 test("an adoption shows the text of unrelated documents, and of a rule that may replace another", () => {
   const put = (name) => ({ name, version: "1", effect: "put", diff: [`+text of ${name}`] });
   const shown = (...definitions) => brief(adoption({}, { definitions })).match(/(?<=text of ).*/gu);
