@@ -95,7 +95,7 @@ test.for([
 });
 
 test("an SNMP community is no filter, although its list is named like a BGP community's", async () => {
-  const { lab } = await cliLab("ios", "snmp-server community text ro\nip prefix-list OWN seq 5 permit 10.0.0.0/8\n");
+  const { lab } = await cliLab("ios", "snmp-server community text RO\nip prefix-list OWN seq 5 permit 10.0.0.0/8\n");
   const entries = [...lab.desired.items].filter(([, { item }]) => item.kind === "entry").map(([path]) => path);
   const filters = new Set(entries.flatMap((path) => filterOf(lab.tree().schema, path) ?? []));
   expect(entries).toContainEqual(expect.stringContaining("snmp-server-community["));
