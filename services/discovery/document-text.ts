@@ -11,26 +11,64 @@ export class Verbatim {
   }
 }
 
-/** A string that a member holds as a literal block, and a list in quotes. */
-class LiteralBlock extends Verbatim {
+/** A string with a row for each of its lines. In flow style it is one quoted line. */
+class TextBlock extends Verbatim {
   readonly header: string;
   readonly rows: readonly string[];
-  constructor(text: string) {
+  constructor(text: string, header: string, rows: readonly string[]) {
     super(scalarText(text));
-    this.header = text.endsWith("\n") ? "|" : "|-";
-    this.rows = text.trimEnd().split("\n");
+    this.header = header;
+    this.rows = rows;
   }
 }
 
-/** Marks a string with line breaks for writing as a block, unless that would hide white space or need an escape. */
+/** Marks a string with line breaks for writing as a block, so that a change of one line changes one row. */
 export function asBlock(text: string): string | Verbatim {
-  const hidesSpace = /^\s|[^\S\n](?:\n|$)|\n\n$/u.test(text);
+  if (!text.includes("\n")) return text;
+  const hidesSpace = /[^\S\n](?:\n|$)|(?:^|\n)\n$/u.test(text);
   const needsEscape = text.split("\n").some((row) => escapedText(row) !== row);
-  return text.includes("\n") && !hidesSpace && !needsEscape ? new LiteralBlock(text) : text;
+  return hidesSpace || needsEscape ? quotedBlock(text) : literalBlock(text);
+}
+
+function literalBlock(text: string): TextBlock {
+  // Otherwise the first row would set the indentation.
+  const indentation = /^\n* /u.test(text) ? "2" : "";
+  const chomping = text.endsWith("\n") ? "" : "-";
+  return new TextBlock(text, `|${indentation}${chomping}`, text.trimEnd().split("\n"));
+}
+
+/**
+ * For a text whose white space a literal block would hide, or that needs an escape. `a \n  b` is
+ *
+ *     banner: "\
+ *       a \n\
+ *       \  b"
+ */
+function quotedBlock(text: string): string | TextBlock {
+  const lines = text.split(/(?<=\n)/u);
+  if (lines.length === 1) return text;
+  const rows = lines.map((line, at) => {
+    const escaped = quotedText(line).slice(1, -1).replace(/^ /u, "\\ ");
+    return escaped + (at === lines.length - 1 ? '"' : "\\");
+  });
+  return new TextBlock(text, '"\\', rows);
+}
+
+function blockOf(value: unknown): TextBlock | undefined {
+  const marked = typeof value === "string" ? asBlock(value) : value;
+  return marked instanceof TextBlock ? marked : undefined;
 }
 
 function hasBlock(value: unknown): boolean {
-  return value instanceof LiteralBlock || membersOf(value).some(hasBlock);
+  return blockOf(value) !== undefined || membersOf(value).some(hasBlock);
+}
+
+function rowsAfter(label: string, { header, rows }: TextBlock): string[] {
+  return [`${label} ${header}`, ...rows.map(indented)];
+}
+
+function indented(line: string): string {
+  return line === "" ? line : `  ${line}`;
 }
 
 /** `offered` is a selector to suggest in the place of the targets. */
@@ -45,27 +83,30 @@ export function documentText(
   return `${head}name: ${scalarText(name)}\n${offer}${fieldText("targets", targets)}${body}`;
 }
 
-/** One top-level field, with a final newline. */
+/** One top-level field, with a final newline. A string that is its whole value is a block only if it is marked. */
 export function fieldText(key: string, value: unknown): string {
   return `${memberLines(key, value, 0).join("\n")}\n`;
 }
 
 export function memberLines(key: string, value: unknown, depth: number): string[] {
   const label = `${scalarText(key)}:`;
-  if (value instanceof LiteralBlock) return [`${label} ${value.header}`, ...value.rows.map((row) => `  ${row}`)];
+  const block = depth > 0 || value instanceof TextBlock ? blockOf(value) : undefined;
+  if (block !== undefined) return rowsAfter(label, block);
   const line = `${label} ${flowText(value)}`;
   const members = membersOf(value);
   const isFlat = Array.isArray(value) ? !members.some(isCollection) : depth > 0;
   if (members.length === 0 || (isFlat && 2 * depth + line.length <= WIDTH && !hasBlock(value))) return [line];
-  return [label, ...blockLines(value, depth + 1).map((each) => `  ${each}`)];
+  return [label, ...blockLines(value, depth + 1).map(indented)];
 }
 
 export function blockLines(value: unknown, depth: number): string[] {
   if (!Array.isArray(value)) return entriesOf(value).flatMap(([key, each]) => memberLines(key, each, depth));
   return value.flatMap((item: unknown) => {
+    const block = blockOf(item);
+    if (block !== undefined) return rowsAfter("-", block);
     const line = flowText(item);
     if (membersOf(item).length === 0 || (2 * depth + line.length <= WIDTH && !hasBlock(item))) return [`- ${line}`];
-    return blockLines(item, depth + 1).map((each, index) => `${index === 0 ? "-" : " "} ${each}`);
+    return blockLines(item, depth + 1).map((each, index) => (index === 0 ? `- ${each}` : indented(each)));
   });
 }
 
@@ -83,7 +124,10 @@ const PLAIN = /^(?:[A-Za-z][\w./-]*(?: [\w./-]+)*|\d+(?:\.\d+){3}(?:\/\d+)?|\d+-
 const KEYWORD = /^(?:true|false|null|yes|no|on|off|y|n)$/iu;
 
 function scalarText(text: string): string {
-  if (PLAIN.test(text) && !KEYWORD.test(text)) return text;
+  return PLAIN.test(text) && !KEYWORD.test(text) ? text : quotedText(text);
+}
+
+function quotedText(text: string): string {
   return escapedText(JSON.stringify(text));
 }
 

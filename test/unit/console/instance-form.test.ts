@@ -52,7 +52,7 @@ test("a secret moves with its list entry", () => {
 test("typed text stays text, in a field and in a YAML control", () => {
   const text = fc.oneof(
     fc.string({ unit: "binary" }),
-    fc.constantFrom("0x10", "null", "1.5", "a: b", "\n---\n", " x "),
+    fc.constantFrom("0x10", "null", "1.5", "a: b", "\n---\n", " x ", " a\nb", "a\n\nb\n", "a \n b"),
   );
   fc.assert(
     fc.property(text, (value) => {

@@ -150,3 +150,32 @@ test("any data reads back from its YAML", () => {
     }),
   );
 });
+
+test("any lines read back from their block, and each has a row", () => {
+  const line = fc.constantFrom("", " ", "  pass", "end ", "# note", "---", "\tx", "a\r", 'b: "c"', "d\\", "- e");
+  fc.assert(
+    fc.property(fc.array(line, { minLength: 2, maxLength: 5 }), (lines) => {
+      const text = lines.join("\n");
+      const spec = { first: text, list: [text, { text, next: 1 }, [text]], last: text };
+      expect(valueOf(readYaml("x", fieldText("spec", spec))).map(roundedData)).toEqual([{ spec }]);
+      const written = fieldText("spec", { text });
+      expect(written.split("\n").length).toBeGreaterThan(lines.length);
+      expect(written).not.toMatch(/ $/mu);
+    }),
+    { numRuns: 500 },
+  );
+});
+
+test("a value with several lines is a literal block", () => {
+  const subtrees = [{ path: "/policy", value: { text: "policy A\n  pass\n\nend\n" } }];
+  expect(fieldText("spec", { subtrees })).toBe(`spec:
+  subtrees:
+    - path: "/policy"
+      value:
+        text: |
+          policy A
+            pass
+
+          end
+`);
+});

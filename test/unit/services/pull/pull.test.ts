@@ -1,5 +1,6 @@
 /** The pull of documents that a person wrote, on IOS and Junos. */
 import { expect, test } from "vitest";
+import { fieldText } from "../../../../services/discovery/document-text.ts";
 import { mergeFindings } from "../../../../services/discovery/merge-findings.ts";
 import { pullInMemory } from "../../../support/pull/pull-in-memory.ts";
 import { ciSet } from "../../../support/resources/ci-sets.ts";
@@ -61,6 +62,26 @@ test("a filter without sequence numbers changes in one line", async () => {
   const running = new ResourceLab(lab.tree().schema);
   await running.put(changed);
   expect(await pullAfter(lab, running, FILTER)).toBe(changed);
+});
+
+test.each([
+  ["plain lines", "Core router\n\n# No access\nCall 1234\n"],
+  ["an indented first line", "  Core router\nCall 1234\nNo access"],
+  ["white space at the end of a line", "Core router \r\nCall 1234\r\n  No access\n\n"],
+])("a Native value with %s changes in one line", async (_form, message) => {
+  const file = (text: string): string => {
+    const subtrees = [{ path: "/configuration/system/login", value: { message: text } }];
+    return `kind: Native\nname: login\ntargets: [r1]\n${fieldText("spec", { subtrees })}`;
+  };
+  const lab = new ResourceLab(await compileSet(ciSet("junos")));
+  await lab.put(file(message));
+  const running = new ResourceLab(lab.tree().schema);
+  await running.put(file(message.replace("1234", "5678")));
+  const lines = (await pullAfter(lab, running, file(message)))!.split("\n");
+  const changed = file(message)
+    .split("\n")
+    .filter((line, at) => line !== lines[at]);
+  expect(changed).toEqual([expect.stringMatching(/^ +Call 1234\S*$/u)]);
 });
 
 test("a list keeps its order and its comments", async () => {
