@@ -1,4 +1,5 @@
 /** `tenure discover --from`: discovery on saved configurations, as if they had just been imported. */
+import type { Diagnostic } from "../../../model/diagnostic.ts";
 import { withExemptions } from "../../../model/validation/policy.ts";
 import { isReadOnlyCli } from "../../../plan/cli/read-only.ts";
 import type { Bridge } from "../../../resources/family.ts";
@@ -13,6 +14,11 @@ import { importedItems } from "./compile-offline.ts";
 import { offlineSecrets, secretConcealer } from "./marked-secrets.ts";
 import { type SavedDevice, type SavedOptions, readSavedDevices, reportUnread } from "./saved-devices.ts";
 
+interface SavedSearch {
+  readonly findings: readonly DeviceFindings[];
+  readonly warnings: readonly Diagnostic[];
+}
+
 interface Searched {
   readonly target: DiscoveryTarget;
   readonly unmanaged: SavedDevice["tree"]["unmanaged"];
@@ -22,15 +28,16 @@ export async function discoverSaved(
   session: Session,
   options: SavedOptions,
   kindList: string | undefined,
-): Promise<readonly DeviceFindings[]> {
+): Promise<SavedSearch> {
   const kinds = knownKinds(kindList, usageError);
   const all: DeviceFindings[] = [];
+  const warnings: (readonly Diagnostic[])[] = [];
   const bridges: (readonly Bridge[])[] = [];
   // A bridge may get its VLAN ID from a later file.
   const postponed = new Map<number, Searched>();
   for await (const saved of readSavedDevices(session, options)) {
     // Unmanaged nodes are listed as skipped.
-    reportUnread(session, saved.name, { ...saved.tree, unmanaged: [] });
+    warnings.push(reportUnread(session, { ...saved, tree: { ...saved.tree, unmanaged: [] } }));
     const device = { target: targetOf(saved), unmanaged: saved.tree.unmanaged };
     const own = bridgesOf(device.target);
     const index = bridges.push(own) - 1;
@@ -40,7 +47,7 @@ export async function discoverSaved(
   const ids = commonIds(bridges.flat());
   for (const [index, device] of postponed)
     all[index] = await discoverOne(session, device, { kinds, fleetBridges: () => Promise.resolve(ids) });
-  return all;
+  return { findings: all, warnings: warnings.flat() };
 }
 
 function targetOf({ name, tree, profile }: SavedDevice): DiscoveryTarget {

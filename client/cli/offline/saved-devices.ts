@@ -3,6 +3,7 @@ import { parse, resolve, sep } from "node:path";
 import type { Option } from "commander";
 import type { ReadTree } from "../../../codec/data-scope.ts";
 import { getOrCreate } from "../../../model/grouped.ts";
+import type { Diagnostic } from "../../../model/diagnostic.ts";
 import type { Schema } from "../../../model/schema.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import { standardProfile } from "../../../plan/device/profile/standard-profile.ts";
@@ -34,6 +35,8 @@ export interface SavedDevice {
   /** With secrets in clear text. */
   readonly tree: ReadTree;
   readonly profile: DeviceProfile;
+  /** About the file's text. They are already reported. */
+  readonly warnings: readonly Diagnostic[];
 }
 
 export function savedOptions(): readonly Option[] {
@@ -75,21 +78,23 @@ export async function* readSavedDevices(session: Session, options: SavedOptions)
         ? await readSaved(schema, file, { ...reading, role: "observed" })
         : readData(schema, file, reading);
     const tree = await fitting(read, file);
-    if (read.kind === "ok") reportWarnings(session, read.warnings);
+    const warnings = read.kind === "ok" ? read.warnings : [];
+    reportWarnings(session, warnings);
     const diagnostics = scopeWarnings(tree);
     if (tree.roots.size === 0 && diagnostics.length > 0) {
       const message = `nothing in ${file.name} fits ${yang === undefined ? "" : `the modules in ${yang} and `}the profile ${profile.name}`;
       throw new CliError({ code: "invalid-data", message, diagnostics, remedy: "check --yang and --profile" });
     }
-    yield { name, tree, profile };
+    yield { name, tree, profile, warnings };
   }
 }
 
-export function reportUnread(session: Session, device: string, tree: ReadTree): void {
-  reportWarnings(
-    session,
-    scopeWarnings(tree).map((each) => ({ ...each, message: `${device}: ${each.message}` })),
-  );
+/** Returns all warnings about the device, for the result: `--json` prints no remarks. */
+export function reportUnread(session: Session, { name, tree, warnings }: SavedDevice): readonly Diagnostic[] {
+  const named = (each: Diagnostic): Diagnostic => ({ ...each, message: `${name}: ${each.message}` });
+  const unread = scopeWarnings(tree).map(named);
+  reportWarnings(session, unread);
+  return [...warnings.map(named), ...unread];
 }
 
 /** Labs save a device as `leaf1/config/config.json`, which is named `leaf1`. */

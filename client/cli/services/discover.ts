@@ -12,7 +12,7 @@ import { type SavedOptions, checkSavedOptions, savedOptions } from "../offline/s
 import type { Session } from "../session.ts";
 import { waitForRun } from "../wait.ts";
 import { adoptedFiles } from "./adopted-files.ts";
-import { type DiscoveryReport, discoveryLines } from "./discovery-text.ts";
+import { type DiscoveryReport, discoveryLines, withPresentKinds } from "./discovery-text.ts";
 import { writeNewFiles } from "./write-new-files.ts";
 import { objectCounts } from "../../../services/discovery/object-counts.ts";
 
@@ -30,6 +30,7 @@ interface Search {
   readonly taken?: readonly string[];
   readonly inventory?: readonly DeviceView[];
   readonly drifted?: readonly string[];
+  readonly warnings?: DiscoveryReport["warnings"];
 }
 
 export function addDiscover(program: Command, cli: CliRun): void {
@@ -74,6 +75,7 @@ async function discover(call: CommandCall<DiscoverOptions>): Promise<ExitCode> {
     taken = [],
     inventory = [],
     drifted = [],
+    warnings = [],
   } = await (from === undefined ? askServer(call) : readFiles(call));
   const { shared, isAdopted } = await adoptedFiles(out, taken);
   const { findings, matches } = withoutShared(all, shared, inventory);
@@ -100,18 +102,22 @@ async function discover(call: CommandCall<DiscoverOptions>): Promise<ExitCode> {
     skipped,
     unreadFields,
     drifted,
+    ...(warnings.length > 0 && { warnings }),
     counts: objectCounts(all),
     shares: all.flatMap(({ device, share }) => (share === undefined ? [] : { device, ...share })),
   };
   session.result(report, () =>
-    discoveryLines(report, { usesSelectors: selectors === true, isOffline: from !== undefined }),
+    discoveryLines(byKind ? report : withPresentKinds(report, all), {
+      usesSelectors: selectors === true,
+      isOffline: from !== undefined,
+    }),
   );
   return ExitCode.ok;
 }
 
 async function readFiles({ session, options }: CommandCall<DiscoverOptions>): Promise<Search> {
   const { discoverSaved } = await import("../offline/discover-saved.ts");
-  return { findings: await discoverSaved(session, options, options.kind?.join(",")) };
+  return discoverSaved(session, options, options.kind?.join(","));
 }
 
 async function askServer({ session, args, options }: CommandCall<DiscoverOptions>): Promise<Search> {

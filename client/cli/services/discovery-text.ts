@@ -1,11 +1,20 @@
+import { dirname } from "node:path";
+import type { Diagnostic } from "../../../model/diagnostic.ts";
+import { grouped } from "../../../model/grouped.ts";
 import type { TextLine } from "../../../plan/review/review-text.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 import { namesOf } from "../../../services/compile/device-results.ts";
 import type { Difference } from "../../../services/discovery/findings.ts";
-import type { DiscoveredFile, DiscoveredService, Discovery } from "../../../services/discovery/merge-findings.ts";
+import type {
+  DeviceFindings,
+  DiscoveredFile,
+  DiscoveredService,
+  Discovery,
+} from "../../../services/discovery/merge-findings.ts";
 import type { SharedMatch } from "../../../services/discovery/shared-services.ts";
-import type { KindCount } from "../../../services/discovery/object-counts.ts";
+import { type KindCount, objectCounts } from "../../../services/discovery/object-counts.ts";
 import { NATIVE } from "../../../resources/kinds/native.ts";
+import { type ObjectFinding, findingLines } from "./finding-lines.ts";
 import { relatedLines } from "./related-text.ts";
 import { type DeviceShare, shareSections } from "./share-text.ts";
 
@@ -21,6 +30,8 @@ export interface DiscoveryReport extends Pick<Discovery, "skipped" | "unreadFiel
   readonly related?: Discovery["related"];
   /** Devices whose last check found drift. */
   readonly drifted: readonly string[];
+  /** About the files of `--from`. Absent if there is none. */
+  readonly warnings?: readonly Diagnostic[];
   readonly counts: readonly KindCount[];
   /** Empty with `--kind` or `--definition`. */
   readonly shares: readonly DeviceShare[];
@@ -32,6 +43,16 @@ interface Mode {
 }
 
 const MAX_OWNED_LISTED = 10;
+const MAX_FILES_LISTED = 12;
+
+/** Without the unread fields of kinds that a device does not have. Its share names any value that is not in the files. */
+export function withPresentKinds(report: DiscoveryReport, findings: readonly DeviceFindings[]): DiscoveryReport {
+  const kinds = new Map(findings.map((each) => [each.device, new Set(objectCounts([each]).map(({ kind }) => kind))]));
+  const unreadFields = report.unreadFields
+    .map((each) => ({ ...each, devices: each.devices.filter((device) => kinds.get(device)?.has(each.kind)) }))
+    .filter(({ devices }) => devices.length > 0);
+  return { ...report, unreadFields };
+}
 
 export function discoveryLines(report: DiscoveryReport, mode: Mode): TextLine[] {
   const { devices, files, submissions, matches, skipped, unreadFields, drifted } = report;
@@ -40,9 +61,7 @@ export function discoveryLines(report: DiscoveryReport, mode: Mode): TextLine[] 
   const found = `${counted(objects, "object")} on ${counted(devices.length, "device")}`;
   const sections: TextLine[][] = [
     [`Discovered ${found} as ${counted(services.length, "service")}; ${objectCount(skipped)} skipped.`],
-    submissions.length === 0
-      ? services.map(foundLine)
-      : files.map((file) => `Wrote ${file.path} (${counted(file.services.length, "service")})`),
+    submissions.length === 0 ? services.map(foundLine) : writtenLines(files),
     matches.length === 0
       ? []
       : [{ style: "heading", text: "Equal to an existing service:" }, ...matches.map(matchLine)],
@@ -50,13 +69,25 @@ export function discoveryLines(report: DiscoveryReport, mode: Mode): TextLine[] 
     countLines(report.counts),
     nativeLines(services),
     skipped.length === 0 ? [] : [{ style: "heading", text: "Skipped:" }, ...skippedSection(skipped)],
-    unreadFields.length === 0 ? [] : [{ style: "heading", text: "Fields not read:" }, ...unreadFields.map(unreadLine)],
+    unreadFields.length === 0
+      ? []
+      : [{ style: "heading", text: "Fields not read:" }, ...findingLines(unreadFields.map(unreadFinding))],
     ...shareSections(report.shares),
     drifted.length === 0 ? [] : [{ style: "warning", text: driftWarning(drifted) }],
     submissions.length === 0 ? [] : commentNotes(services, mode),
     services.length + matches.length === 0 ? [] : nextStep(submissions, mode),
   ];
   return sections.filter((lines) => lines.length > 0).flatMap((lines, index) => (index === 0 ? lines : ["", ...lines]));
+}
+
+function writtenLines(files: DiscoveryReport["files"]): TextLine[] {
+  const line = (subject: string, some: DiscoveryReport["files"]): string =>
+    `Wrote ${subject} (${counted(some.flatMap(({ services }) => services).length, "service")})`;
+  return [...grouped(files, ({ path }) => dirname(path))].flatMap(([directory, own]) =>
+    own.length > MAX_FILES_LISTED
+      ? line(`${counted(own.length, "file")} in ${directory}/`, own)
+      : own.map((file) => line(file.path, [file])),
+  );
 }
 
 function foundLine({ targets, kind, name, omitted }: DiscoveredService): TextLine {
@@ -77,10 +108,12 @@ function countLines(counts: readonly KindCount[]): TextLine[] {
 }
 
 function nativeLines(services: readonly DiscoveredService[]): TextLine[] {
-  const lines = services.flatMap(({ targets, kind, name, obstacles }) =>
-    obstacles === undefined || kind === NATIVE
-      ? []
-      : [`  ${namesOf(targets)}: ${kind} ${name}`.trimEnd(), ...obstacles.map((each) => `    ${each}`)],
+  const lines = findingLines(
+    services.flatMap(({ targets: devices, kind, name, obstacles }) =>
+      obstacles === undefined || kind === NATIVE
+        ? []
+        : { devices, kind, name, message: "", details: obstacles.map((each) => `    ${each}`) },
+    ),
   );
   return lines.length === 0 ? [] : [{ style: "heading", text: "Native, because no kind can express them:" }, ...lines];
 }
@@ -127,10 +160,10 @@ function objectCount(skipped: Discovery["skipped"]): number {
 
 function skippedSection(skipped: Discovery["skipped"]): TextLine[] {
   const owned = skipped.filter(({ reason }) => reason === "owned");
-  if (owned.length <= MAX_OWNED_LISTED) return skipped.flatMap(skippedLines);
+  if (owned.length <= MAX_OWNED_LISTED) return findingLines(skipped.map(skippedFinding));
   return [
     `  ${counted(objectCount(owned), "object")} that services already own; --json lists them`,
-    ...skipped.filter(({ reason }) => reason !== "owned").flatMap(skippedLines),
+    ...findingLines(skipped.filter(({ reason }) => reason !== "owned").map(skippedFinding)),
   ];
 }
 
@@ -140,16 +173,12 @@ function driftWarning(devices: readonly string[]): string {
   );
 }
 
-function skippedLines({ devices, kind, name, message, differences = [] }: Discovery["skipped"][number]): TextLine[] {
-  const subject = `${kind} ${name}`.trim();
-  return [
-    `  ${namesOf(devices)}: ${subject === "" ? "" : `${subject}: `}${message}`,
-    ...differences.map(differenceLine),
-  ];
+function skippedFinding({ differences = [], ...skipped }: Discovery["skipped"][number]): ObjectFinding {
+  return { ...skipped, details: differences.map(differenceLine) };
 }
 
-function unreadLine({ devices, kind, name, field, message }: Discovery["unreadFields"][number]): TextLine {
-  return `  ${namesOf(devices)}: ${`${kind} ${name}`.trim()}: ${field}: ${message}`;
+function unreadFinding({ field, message, ...subject }: Discovery["unreadFields"][number]): ObjectFinding {
+  return { ...subject, message: `${field}: ${message}`, details: [] };
 }
 
 function differenceLine({ change, path, before, after }: Difference): TextLine {

@@ -1,6 +1,7 @@
 /** `tenure simulate`. */
 import { resolve } from "node:path";
 import { type Command, InvalidArgumentError } from "commander";
+import type { Diagnostic } from "../../../model/diagnostic.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 import { usageError } from "../../cli-error.ts";
 import { type CliRun, type CommandCall, addCommand, option } from "../command.ts";
@@ -30,6 +31,12 @@ interface SimulateOptions extends SavedOptions {
 }
 
 type Started = ListeningDevice & { readonly labels: LabDevice["labels"] };
+
+interface SavedLab {
+  readonly devices: readonly LabDevice[];
+  /** Name the nodes that were not loaded. */
+  readonly warnings: readonly Diagnostic[];
+}
 
 const DEFAULT_DEVICES = 12;
 
@@ -66,7 +73,9 @@ async function simulate({ session, args, options }: CommandCall<SimulateOptions>
   const { inventory } = options;
   if (!/\.csv$/iu.test(inventory)) throw usageError("--inventory needs a file name that ends in .csv");
   checkSavedOptions(options);
-  const given = [...(options.shell ?? []).map(shellDevice), ...(await savedDevices(session, options))];
+  const shells = (options.shell ?? []).map(shellDevice);
+  const { devices: saved, warnings } = await savedDevices(session, options);
+  const given = [...shells, ...saved];
   const made = [...exampleNetwork(options.devices ?? (given.length + args.length > 0 ? 0 : DEFAULT_DEVICES)), ...given];
   const lab = new LabFolder(inventory);
   const files = [...made.map((device) => lab.writeDevice(device)), ...args];
@@ -76,19 +85,23 @@ async function simulate({ session, args, options }: CommandCall<SimulateOptions>
       session.terminal.err(
         `warning: ${inventory} was edited, so it is not updated. Remove it and restart to list these devices.\n`,
       );
-    session.result({ inventory, state: lab.path, devices }, () => startedText(devices, options));
+    session.result({ inventory, state: lab.path, devices, ...(warnings.length > 0 && { warnings }) }, () =>
+      startedText(devices, options),
+    );
   });
   return ExitCode.ok;
 }
 
-async function savedDevices(session: Session, options: SavedOptions): Promise<readonly LabDevice[]> {
+async function savedDevices(session: Session, options: SavedOptions): Promise<SavedLab> {
   if (options.from !== undefined && options.yang === undefined)
     throw usageError(
       "--from requires --yang DIR, the directory of the devices' YANG modules. For CLI text, use --shell RELEASE=FILE",
     );
   const devices: LabDevice[] = [];
-  for await (const { name, tree, profile } of readSavedDevices(session, options)) {
-    reportUnread(session, name, tree);
+  const warnings: (readonly Diagnostic[])[] = [];
+  for await (const saved of readSavedDevices(session, options)) {
+    const { name, tree, profile } = saved;
+    warnings.push(reportUnread(session, saved));
     const modules = [...tree.schema.modules.values()];
     const settings = {
       modules: [resolve(options.yang ?? "")],
@@ -99,7 +112,7 @@ async function savedDevices(session: Session, options: SavedOptions): Promise<re
     };
     devices.push({ name, settings, configXml: xmlText(tree, name, "data") });
   }
-  return devices;
+  return { devices, warnings: warnings.flat() };
 }
 
 function rowOf({ name, host, port, labels = {} }: Started): readonly string[] {

@@ -110,6 +110,16 @@ test("the JSON and the XML of Junos give the same data, and an inactive node is 
 test("discovery warns of an attribute that it ignores", async () => {
   const file = saved("r1.xml", XML.replace("<size>", '<size state="off">'));
   expect((await tenure("discover", "--yang", BOX, "--from", file)).err).toMatch(/r1: .*state is ignored/u);
+  const { warnings } = JSON.parse((await tenure("discover", "--yang", BOX, "--from", file, "--json")).out);
+  expect(warnings).toMatchObject([{ message: expect.stringMatching(/r1: .*state is ignored/u) }]);
+});
+
+test("discovery states equal findings once, and names no fields of a kind that the device lacks", async () => {
+  const ports = Array.from({ length: 8 }, (_, n) => `set interfaces ge-0/0/${n} unit 0 family inet dhcp\n`);
+  const { out } = await tenure("discover", "--yang", JUNOS, "--from", saved("dhcp.set", ports.join("")));
+  const findings = /^Fields not read:\n((?:.+\n)*)/mu.exec(out)?.[1];
+  expect(findings, out).toMatch(/^ {2}dhcp: Interface ge-0\/0\/0\S*, .* and 3 more: ipv4: .*\n/mu);
+  expect(findings).not.toMatch(/SNMP|ipv4: [^]*ipv4: /u);
 });
 
 test("discovers the example network from files, without a server", async () => {

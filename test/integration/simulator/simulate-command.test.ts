@@ -19,7 +19,8 @@ async function simulate(inventory: string, ...devices: string[]) {
   };
   onTestFinished(stop);
   const [line] = await Promise.race([once(createInterface(child.stdout), "line"), closed]);
-  return { ...(JSON.parse(line).devices[0] as Required<ListeningDevice>), stop };
+  const { devices: listening, warnings } = JSON.parse(line);
+  return { ...(listening[0] as Required<ListeningDevice>), warnings, stop };
 }
 
 test("a restart keeps the port, host key, password and configuration, and an edited inventory", async () => {
@@ -53,6 +54,17 @@ test("lists shells as CLI devices, named after their release or file", async () 
   expect(readFileSync(inventory, "utf8")).toMatch(/\nios-15,.*,cli,SHA256:.*\s+leaf1,.*,cli,.*\s*$/u);
   expect(readFileSync(inventory, "utf8")).toMatch(/,provider_options\s+ios-15,.*,managementAddress=192\.0\.2\.10\s/u);
   expect((await runInProcess(["simulate", "--shell", "nx-os"], {})).err).toContain("The releases are ios-15");
+});
+
+test("the JSON result names the nodes of a saved configuration that were not loaded", async () => {
+  const folder = testFolder();
+  const file = join(folder, "r1.xml");
+  const config = "<config><hostname>r1</hostname><colour>red</colour></config>";
+  writeFileSync(file, `<system xmlns="urn:tenure:lab:openconfig-system">${config}</system>`);
+  const { warnings } = await simulate(join(folder, "lab.csv"), "--yang", "examples/lab/yang", "--from", file);
+  expect(warnings).toMatchObject([
+    { message: expect.stringMatching(/^r1: left out/u), places: [{ path: expect.stringContaining("colour") }] },
+  ]);
 });
 
 test("refuses an inventory that it did not write", async () => {
