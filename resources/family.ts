@@ -140,6 +140,16 @@ export interface MappedChange {
   readonly stays: (node: ConfigNode) => boolean;
 }
 
+/** The settings that one object has from another, as a member has those of its port channel. */
+export interface SettingsCopy {
+  /** Each subtree of the original, with its copy. */
+  readonly subtrees: readonly (readonly [original: ConfigNode, copy: ConfigNode])[];
+  /** The leaf that ties the two objects. */
+  readonly tie: ConfigNode;
+  /** The warning for a copy that cannot follow. */
+  readonly remains: string;
+}
+
 /** How one family implements one kind. Its methods are pure. */
 export interface Capability<Spec = unknown> {
   /** Increase it when an unchanged resource would yield other data nodes. That outdates its service. Default: 1. */
@@ -172,6 +182,11 @@ export interface Capability<Spec = unknown> {
    * them. They are deleted when a service deletes the object.
    */
   partsOf?(entry: ConfigNode, root: ConfigNode): readonly ConfigNode[];
+  /**
+   * The settings that the device copies from the objects for which `isChanged` holds. When a service deletes or changes
+   * such a node, its copies follow.
+   */
+  copies?(root: ConfigNode, isChanged: (entry: ConfigNode) => boolean): readonly SettingsCopy[];
   /** From the paths of an object's `nodes`, the subtrees that `onRemove: delete-object` deletes. Default: all of them. */
   subtreesOf?(nodes: readonly InstancePath[]): readonly InstancePath[];
   /**

@@ -9,7 +9,8 @@ import type { Yield } from "../compile/yield.ts";
 import type { DesiredState, DeviceId, ServiceLink } from "../desired-state.ts";
 import { enforceLists } from "../exclusive/enforce-lists.ts";
 import type { Removal } from "../instance-details.ts";
-import { leftoverParts } from "../resources/object-parts.ts";
+import { followCopies } from "../resources/follow-copies.ts";
+import { familyIn, leftoverParts } from "../resources/object-parts.ts";
 import { type ResourceHistory, awaitedObjects, resourceHistory } from "../resources/removal/leaving-objects.ts";
 import type { DeviceAccess } from "../resources/removal/management-access.ts";
 import { releaseWithObjects } from "../resources/removal/release-with-objects.ts";
@@ -220,7 +221,12 @@ export function applyChanges(
     },
   );
   const endedLinks = ended.flatMap(({ links }) => links);
-  const warnings = [...outliving, ...restoreErasedLines(draft, endedLinks, explain)];
+  const family = changes.map((change) => familyIn(draft, change, services.get(change.service))).find(Boolean);
+  const warnings = [
+    ...outliving,
+    ...restoreErasedLines(draft, endedLinks, explain),
+    ...followCopies(draft, family, explain),
+  ];
   addDerivedLines(draft, effective, explain);
   followEntries(draft, services);
   const overrides = structuralOverrides(draft, explain);

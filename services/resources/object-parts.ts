@@ -1,11 +1,11 @@
 /** The parts of deleted objects that lie elsewhere in the tree, such as the SSH keys of an IOS-XE user. */
 import { capabilitiesOf, recordedFamily } from "../../resources/families.ts";
-import type { Capability } from "../../resources/family.ts";
+import type { Capability, ModelFamily } from "../../resources/family.ts";
 import { ConfigNode } from "../../resources/mapping/config-node.ts";
 import { newMapping } from "../../resources/mapping/mapping.ts";
 import { locate } from "../../resources/mapping/native-subtrees.ts";
 import type { ServiceLink, ServiceState } from "../desired-state.ts";
-import type { Removal } from "../instance-details.ts";
+import type { DeviceResources, Removal } from "../instance-details.ts";
 import type { DeviceDraft } from "../ownership/draft/device-draft.ts";
 import type { Explanation } from "../ownership/explanation.ts";
 import { SubmissionView } from "./desired-view.ts";
@@ -54,20 +54,33 @@ function deletedEntries(draft: DeviceDraft, service: string, explanations: reado
     .filter((path) => draft.base.items.get(path)?.item.kind === "entry" && draft.item(path) === undefined);
 }
 
-/** Those of the service's resources on this device, before and after the change. */
-function capabilitiesIn(
+/** That of the service's resources on this device. */
+export function familyIn(
   draft: DeviceDraft,
   { edits }: ServiceChange,
   stored: ServiceState | undefined,
+): ModelFamily | undefined {
+  return edits[0]?.family ?? recordedFamily(recordIn(draft, stored)?.family);
+}
+
+function recordIn({ base }: DeviceDraft, stored: ServiceState | undefined): DeviceResources | undefined {
+  return stored?.details?.resources?.find(({ device }) => device === base.device);
+}
+
+/** Those of the service's resources on this device, before and after the change. */
+function capabilitiesIn(
+  draft: DeviceDraft,
+  change: ServiceChange,
+  stored: ServiceState | undefined,
 ): ReadonlySet<Capability> {
-  const record = stored?.details?.resources?.find(({ device }) => device === draft.base.device);
-  const family = edits[0]?.family ?? recordedFamily(record?.family);
+  const record = recordIn(draft, stored);
+  const family = familyIn(draft, change, stored);
   if (family === undefined) return new Set();
   const all = capabilitiesOf(family);
   const summaries = [
     ...(record?.resources ?? []),
     ...(record?.previous ?? []),
-    ...edits.map((each) => each.resource.summary),
+    ...change.edits.map((each) => each.resource.summary),
   ];
   return new Set(summaries.flatMap(({ kind }) => all.get(kind) ?? []));
 }

@@ -15,6 +15,8 @@ import { native } from "./native.ts";
 
 export const SWITCHPORT = "switchport-conf/switchport";
 const CONTAINERS = ["switchport-config/switchport", "switchport"];
+/** The nodes that a port channel passes on to its members. */
+export const PASSED_ON = [SWITCHPORT, ...CONTAINERS];
 const DEFAULT_VLAN = 1;
 const NATIVE_VLAN = ["vlan/vlan-id", "vlan-id/vlan-id", "vlan-config/vlan-id", "vlan"];
 

@@ -1,11 +1,18 @@
-import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
+import {
+  type Capability,
+  type Found,
+  type ResourceRequest,
+  type SettingsCopy,
+  type Unread,
+  ownedNodesOnly,
+} from "../../../family.ts";
 import type { LagSpec } from "../../../kinds/lag.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { allInterfaces, interfaceNamed, isSwitch, nameOf, native, prefixesOf, vrfOf } from "../native.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { switchportText } from "../../../kinds/interface.ts";
 import { setUnlessDefault } from "../values.ts";
-import { SWITCHPORT, carrySwitchport, readSwitchport, settingsText } from "../switchport.ts";
+import { PASSED_ON, SWITCHPORT, carrySwitchport, readSwitchport, settingsText } from "../switchport.ts";
 import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 
 const GROUP = "Cisco-IOS-XE-ethernet:channel-group|channel-group";
@@ -59,8 +66,26 @@ export const lagCapability: Capability<LagSpec> = {
     setUnlessDefault(lag.for("minLinks").at(path), spec.minLinks, 1);
   },
   delete: ownedNodesOnly,
+  copies: (root, isChanged) =>
+    native(root)
+      .entries("interface/Port-channel")
+      .filter(isChanged)
+      .flatMap((lag) => memberCopies(root, lag)),
   notes: { minLinks: "port-channel min-links on a switch, else lacp min-bundle" },
 };
+
+/** A member with other settings is not bundled, and has no copies. */
+function memberCopies(root: ConfigNode, lag: ConfigNode): readonly SettingsCopy[] {
+  const settings = settingsText(root, lag);
+  const paths = PASSED_ON.filter((path) => lag.exists(path));
+  return membersOf(root, lag)
+    .filter((port) => settingsText(root, port) === settings)
+    .map((port) => ({
+      subtrees: paths.map((path) => [lag.at(path), port.at(path)] as const),
+      tie: port.at(`${GROUP}/number`),
+      remains: `${nameOf(port)} keeps switchport settings that ${nameOf(lag)} no longer has`,
+    }));
+}
 
 /** IOS-XE suspends a member whose switchport settings differ from those of the port channel. */
 function admit(request: ResourceRequest<LagSpec>, lag: ConfigNode, port: ConfigNode): void {

@@ -262,6 +262,36 @@ export function portLaws(set: FamilyCase): void {
         expect(await put(lab, trunk([30]))).toContain(`bundled only if ${lag}`);
       });
 
+      test.each([
+        ["its service is removed", (lab: ResourceLab) => lab.remove("lag-port")],
+        ["it leaves its document", (lab: ResourceLab) => put(lab, document({ name: lag }, undefined, "lag-port"))],
+      ])("members lose the trunk of their port channel when %s", async (_how, removeTrunk) => {
+        const lab = await imported(bundle([p1, p2]));
+        const before = lab.text();
+        await put(lab, lagTrunk([10, 20]));
+        expect(vlansOf(lab, p2)).toBe("10,20");
+        await removeTrunk(lab);
+        expect(lab.text()).toBe(before);
+      });
+
+      test("members keep no allowed VLANs when their port channel becomes an access port", async () => {
+        const access = document({ name: lag, switchport: { mode: "access", vlan: 30 } }, undefined, "lag-port");
+        const lab = await imported(bundle([p1]));
+        await put(lab, lagTrunk([10, 20]));
+        await put(lab, access);
+        expect(lab.text()).toBe((await imported(bundle([p1]), access)).text());
+      });
+
+      test("a member whose own service states the trunk keeps it, with a warning", async () => {
+        const lab = await imported(bundle([p1, p2]));
+        await put(lab, lagTrunk([10, 20]));
+        await put(lab, trunk([10, 20]));
+        expect(await put(lab, document({ name: lag }, undefined, "lag-port"))).toContain(
+          `${p1} keeps switchport settings that ${lag} no longer has: service port needs them`,
+        );
+        expect([vlansOf(lab), vlansOf(lab, p2)]).toEqual(["10,20", undefined]);
+      });
+
       test("case 320: a port joins if the same put gives it the settings of the port channel", async () => {
         const lab = await imported(bundle([p2]), lagTrunk([10, 20]), trunk([30]));
         await put(lab, bundle([p1, p2]), trunk([10, 20]));
