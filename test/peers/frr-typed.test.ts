@@ -89,6 +89,17 @@ describe.skipIf(lacksRouters).each(RELEASES)("FRR %s", { timeout: 180_000 }, (re
     expect(await settings()).toEqual(before);
   });
 
+  test("well-known communities that are typed as numbers cause no drift", async () => {
+    const numbers = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 666, 65_281, 65_282, 65_283, 65_284];
+    const communities = numbers.map((number) => `65535:${number}`).join(" ");
+    const lines = `bgp community-list standard KNOWN seq 5 permit ${communities}
+route-map KNOWN permit 10\n set community ${communities}`;
+    expect(await cli.apply("service put @", linesService("known", "r1", [{ lines }]))).toBe(APPLIED);
+    await cli.ok("drift r1");
+    expect(await cli.apply("service remove known")).toBe(APPLIED);
+    expect(await settings()).toEqual(before);
+  });
+
   test("habits are planned in the router's spelling, and end as in vtysh", async () => {
     const plan = await cli.plan("load r1 @", HABITS);
     expect(await cli.ok(`plan show ${plan.plan}`)).toMatch(/\+ +ip route 10.4.0.0\/16 Null0/u);
