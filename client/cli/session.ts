@@ -1,4 +1,4 @@
-import { formatDiagnostic } from "../../model/diagnostic.ts";
+import { type Diagnostic, formatDiagnostic } from "../../model/diagnostic.ts";
 import type { TextLine } from "../../plan/review/review-text.ts";
 import { localActor } from "../../runtime/api/local-actor.ts";
 import { defaultDataFolder } from "../../runtime/paths.ts";
@@ -79,7 +79,7 @@ export function reportError(error: unknown, terminal: Terminal, form: OutputForm
     // The message of an invalid request already states its first field.
     const diagnostics = (body.diagnostics ?? [])
       .filter(({ code, message }, index) => index > 0 || code !== "field" || !body.message.endsWith(`: ${message}`))
-      .map(formatDiagnostic);
+      .map(diagnosticText);
     // A stack trace and a usage message have line breaks of their own.
     const message = body.code === "internal" || body.code === "usage" ? body.message : visibleText(body.message);
     const isSaidBelow = body.diagnostics?.[0]?.message === body.message;
@@ -90,6 +90,13 @@ export function reportError(error: unknown, terminal: Terminal, form: OutputForm
     terminal.err(`${lines.join("\n")}\n`);
   }
   return exitCodeOf(body.code);
+}
+
+/** These messages name their node in words. Its instance path is for `--json`. */
+const NAMING_CODES: ReadonlySet<string> = new Set(["adopt-changes-device"]);
+
+function diagnosticText(diagnostic: Diagnostic): string {
+  return formatDiagnostic(NAMING_CODES.has(diagnostic.code) ? { ...diagnostic, places: [] } : diagnostic);
 }
 
 function exitCodeOf(code: string): ExitCode {

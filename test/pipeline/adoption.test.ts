@@ -84,7 +84,9 @@ describe.concurrent("ownership-only plans", () => {
     for (const mode of [[], ["--preview"], ["--record"]]) {
       const refusal = await tenure(1, "service", "put", path, "--adopt", ...mode);
       expect(refusal).toContain(`cannot adopt: the configuration of ${name} would change`);
-      expect(refusal).toContain(`would ${verb} this node`);
+      expect(refusal).toMatch(
+        new RegExp(`^${name}: .* would ${verb} (?:interfaces interface eth0|system dns-server)`, "mu"),
+      );
     }
     expect((await site.show(name)).services).toEqual([]);
   });

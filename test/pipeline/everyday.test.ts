@@ -125,7 +125,7 @@ describe.concurrent("everyday changes", () => {
       "only.yaml",
       `{kind: definition, name: only, version: 1, rules: ${rules}}\n---\n{kind: service, name: only, definition: only, targets: [sole]}`,
     );
-    expect((await tenure("service", "put", only, "--adopt")).err).toContain("service only would delete this node");
+    expect((await tenure("service", "put", only, "--adopt")).err).toContain(": service only would delete ");
     await applied("service", "put", only);
     expect(JSON.parse(await site.goal("sole"))).toEqual({
       "tenure-demo-system:system": { syslog: { server: [{ host: "own", port: 1514 }] } },
@@ -141,7 +141,7 @@ describe.concurrent("everyday changes", () => {
       status: { kind: "consistent" },
       links: [{ exclusive: true }, { relation: "owns" }],
     });
-    expect((await tenure("service", "put", only, "--adopt")).err).toContain("the plan would delete this node");
+    expect((await tenure("service", "put", only, "--adopt")).err).toContain(": the plan would delete ");
   });
 
   test("a directory targets devices by label, and --prune removes only its own instances", async () => {

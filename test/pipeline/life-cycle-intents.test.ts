@@ -96,7 +96,7 @@ test("case 367: adopt: true guards its own service, once, while others change", 
   await lab.write("other.yaml", ...ruled("b-other", ["b1"], [{ path: "/system/contact", value: "noc" }]));
   const write = (value: number) => lab.write("one.yaml", ...ruled("b-one", ["b1"], [mtu(value)], { adopt: true }));
   await write(9000);
-  expect(await lab.refusedPut()).toMatch(/cannot adopt: .*service b-one would change this node/su);
+  expect(await lab.refusedPut()).toMatch(/cannot adopt: .*service b-one would change interfaces /su);
   await write(1400);
   device.edit(interfaceXml("eth0", "<mtu>1300</mtu>"));
   expect(await lab.refusedPut()).toContain("cannot adopt: the running configuration of b1 differs");

@@ -10,6 +10,7 @@ import { grouped } from "../../../model/grouped.ts";
 import { subtreeRoots } from "../../../model/path.ts";
 import { type PlanHeader, type PlanSection, sectionFormat } from "../../../plan/documents/plan-document.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
+import { pathWords } from "../../../plan/review/path-words.ts";
 import { type ChangedNode, changedNodes } from "../../../services/ownership/changed-nodes.ts";
 import { waitingConditions } from "../../../services/resources/conditions.ts";
 import { RefusedError } from "../../base/refused-error.ts";
@@ -92,7 +93,7 @@ export async function refuseDesiredChanges(
       return {
         device: device.name,
         path,
-        text: `${service === undefined ? "the put" : `service ${service}`} would ${VERBS[op]} this node`,
+        text: `${service === undefined ? "the put" : `service ${service}`} would ${VERBS[op]} ${pathWords(path)}`,
       };
     });
   });
@@ -136,7 +137,7 @@ export async function refuseOperations(
   for (const { name, section } of sections.filter((each) => each.operations > 0))
     for (const { op, path, causes } of (await readFormat<PlanSection>(read, section, sectionFormat)).operations)
       if (mode !== undefined || causes.some((cause) => "service" in cause && adopted.has(cause.service)))
-        operations.push({ device: name, path, text: `the plan would ${VERBS[op]} this node` });
+        operations.push({ device: name, path, text: `the plan would ${VERBS[op]} ${pathWords(path)}` });
   if (operations.length > 0)
     throw refusal(
       "adopt-changes-device",
