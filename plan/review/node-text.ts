@@ -3,7 +3,7 @@ import { BODY, NUMBER, withoutCount } from "../../codec/cli/pattern.ts";
 import { inGroup } from "../../codec/cli/statements.ts";
 import { type Step, pathSegments, stepOf } from "../../model/paths/path-text.ts";
 import type { PlainJson } from "../documents/plain-json.ts";
-import { isContent, valueText } from "../text/value-text.ts";
+import { isContent, isEmptyLeaf, valueText } from "../text/value-text.ts";
 import type { LineForm, ListOrders } from "./list-orders.ts";
 import { pathWords } from "./path-words.ts";
 
@@ -15,7 +15,7 @@ interface Part {
 }
 
 export function pathWithValue(path: string, value?: PlainJson): string {
-  return value === undefined ? pathWords(path) : `${pathWords(path)} ${valueText(value)}`;
+  return value === undefined || isEmptyLeaf(value) ? pathWords(path) : `${pathWords(path)} ${valueText(value)}`;
 }
 
 export function nodeTextFor(orders: ListOrders = {}): NodeText {

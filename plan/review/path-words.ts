@@ -31,11 +31,18 @@ export function pathWords(path: string): string {
   return words.length === 0 ? "/" : words.join(" ");
 }
 
-/** The list entries around a node, outermost first. A node outside any list counts as its top-level container. */
+/** The list entries around a node, outermost first. */
+export function entrySteps(path: string): readonly Step[] {
+  return pathSegments(path)
+    .map(stepOf)
+    .filter(({ keys }) => keys.some(([key]) => key !== "."));
+}
+
+/** `entrySteps` in words. A node outside any list counts as its top-level container. */
 export function objectSteps(path: string): readonly string[] {
-  const steps = pathSegments(path).map(stepOf);
-  const keyed = steps.filter(({ keys }) => keys.some(([key]) => key !== "."));
-  return (keyed.length > 0 ? keyed : steps.slice(0, 1)).map((step) => stepWords(step));
+  const entries = entrySteps(path);
+  const steps = entries.length > 0 ? entries : pathSegments(path).slice(0, 1).map(stepOf);
+  return steps.map((step) => stepWords(step));
 }
 
 /** Quoted unless it is one word, so that a key cannot imitate the rest of a line. */

@@ -2,13 +2,14 @@
 import { compareNatural } from "../../model/natural-order.ts";
 import type { PlanHeader, PlannedInstance } from "../documents/plan-document.ts";
 import type { OperationDocument } from "../documents/operation-json.ts";
-import { objectSteps, pathWords } from "./path-words.ts";
+import { entrySteps, keyWord, pathWords, stepWords } from "./path-words.ts";
 import { clipped, namesText } from "../text/value-text.ts";
 import { groupBy } from "../../model/grouped.ts";
 import { instanceLines } from "./header-review.ts";
 import { KIND_WORDS, documentKind, isBuiltInKind, ownName } from "./services/document-label.ts";
 import { parameterLines } from "./services/parameter-lines.ts";
-import { pathSegments } from "../../model/paths/path-text.ts";
+import type { Step } from "../../model/paths/path-text.ts";
+import { localName } from "../../model/path.ts";
 import { flatParameters, leafValue, publicLine, publicPath } from "./title-values.ts";
 
 const LONGEST_DETAIL = 50;
@@ -95,14 +96,22 @@ function outerLines({ lines }: OperationDocument): readonly string[] {
 
 function objectName(operation: OperationDocument): string {
   const [block] = operation.lines?.context.map(publicLine) ?? [];
-  return clipped(block ?? outerLines(operation)[0] ?? nodeObject(operation.path), LONGEST_DETAIL);
+  const line = block ?? outerLines(operation)[0];
+  return line === undefined ? nodeObject(operation.path) : clipped(line, LONGEST_DETAIL);
 }
 
 /** The outermost entry around a node, or else the node itself. */
 function nodeObject(path: string): string {
-  const shown = publicPath(path);
-  const hasEntry = pathSegments(shown).some((segment) => /\[(?!\.=)/u.test(segment));
-  return (hasEntry ? objectSteps(shown)[0] : undefined) ?? nodeWords(path);
+  const [entry] = entrySteps(publicPath(path));
+  return entry === undefined ? clipped(nodeWords(path), LONGEST_DETAIL) : entryTitle(entry);
+}
+
+/** Any key may be the one that names the object. A long entry therefore loses the names of its keys, and no key. */
+function entryTitle(entry: Step): string {
+  const whole = stepWords(entry);
+  if (whole.length <= LONGEST_DETAIL) return whole;
+  const values = entry.keys.flatMap(([, value]) => (value === "" ? [] : clipped(keyWord(value), LONGEST_DETAIL)));
+  return [localName(entry.name), ...values].join(" ");
 }
 
 function verbOf({ renamedFrom, before, after }: PlannedInstance): string {

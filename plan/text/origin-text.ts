@@ -49,11 +49,15 @@ export function changedServiceText({ difference, cause }: ChangedService): strin
   return DIFFERENCES[difference] + (cause === undefined ? "" : `; ${revisionText(cause)}`);
 }
 
-/** For a plan that changes desired state without the files of these origins. */
-export function behindLines(origins: readonly string[] = []): readonly string[] {
+const MOST_OVERRIDDEN = 2;
+
+/** For a plan that changes desired state without the files of these origins. `overridden` are services in those files. */
+export function behindLines(origins: readonly string[] = [], overridden: readonly string[] = []): readonly string[] {
   if (origins.length === 0) return [];
+  const services = `service${overridden.length === 1 ? "" : "s"} ${namesText(overridden, MOST_OVERRIDDEN)}`;
+  const subject = overridden.length === 0 ? "This change" : `This change overrides ${services}, and`;
   return [
-    `This change is not in the files of ${namesText(origins)}. After it is applied, run: ${pullCommands(origins)}`,
+    `${subject} is not in the files of ${namesText(origins)}. After it is applied, run: ${pullCommands(origins)}`,
   ];
 }
 

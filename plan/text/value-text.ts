@@ -40,8 +40,14 @@ export function oneOfText(names: readonly string[]): string {
 /** Secrets by the beginning of their fingerprint, everything else as JSON. */
 export function valueText(value: PlainJson | undefined): string {
   if (value === undefined) return "nothing";
+  if (isEmptyLeaf(value)) return "present";
   if (isSealed(value)) return `secret ${value.keyId}:${value.hmac.slice(0, 12)}`;
   return JSON.stringify(value, (_name, each: PlainJson) => (isSealed(each) ? valueText(each) : each));
+}
+
+/** RFC 7951 writes a leaf of type empty as `[null]`. */
+export function isEmptyLeaf(value: PlainJson | undefined): boolean {
+  return Array.isArray(value) && value.length === 1 && value[0] === null;
 }
 
 export function isMultiLine(value: PlainJson | undefined): value is string {

@@ -280,6 +280,14 @@ ${TERM} one from protocol-except udp\n${TERM} one then next term\n${TERM} two th
     expect(documents.filter((each) => each.includes("kind: Native"))).toHaveLength(2);
   });
 
+  test("a paste over adopted values has one line about their services and files", async () => {
+    const text = await printed("load j1 @", "set system syslog host 192.0.2.14 log-prefix edge\n");
+    expect(text).toMatch(/^This change overrides service \S+, and is not in the files of net\/j1\. .* pull j1$/mu);
+    expect(text).not.toMatch(/breaks|agree/u);
+    const full = await printed(`plan show ${/p-\w+/u.exec(text)[0]} --full`);
+    expect(full).toMatch(/^Warning: breaks service \S+\n {2}j1: overrides .* log-prefix "core"/mu);
+  });
+
   test("a server's new address gets one line, and no advice on removing services", async () => {
     const text = await review((document) => document.replace("192.0.2.14", "192.0.2.15"));
     expect(text.match(/existed before/gu), text).toHaveLength(1);

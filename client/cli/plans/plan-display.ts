@@ -19,6 +19,7 @@ import { createdText, isTicket, stateLines, verdictLines } from "./plan-text.ts"
 import { runLines } from "./run-lines.ts";
 import { shownTitle } from "../../../contract/attribution.ts";
 import { briefReview, quietReview } from "../../../plan/review/brief/brief-review.ts";
+import { pulledOverrides, withoutOverrides } from "../../../plan/review/brief/pulled-overrides.ts";
 import { splitCautions } from "../../../plan/text/device-limits.ts";
 import { asRevertOf } from "../../../plan/review/shown-cause.ts";
 
@@ -63,7 +64,8 @@ export function reviewDocuments(documents: PlanDocuments & PutDirectories, cut?:
 
 export function planDisplay(plan: PlanDetail, documents: PlanDocuments, extent: Extent = {}): Display {
   const cut = abridged(plan.plan, extent);
-  const stored = reviewDocuments({ ...documents, directories: plan.directories }, cut);
+  const overridden = extent.full ? [] : pulledOverrides(documents, plan.leavesBehind);
+  const stored = reviewDocuments({ ...withoutOverrides(documents, overridden), directories: plan.directories }, cut);
   const cautions = splitCautions(plan);
   const whole = withWarnings({ ...stored, blocks: asRevertOf(plan.reverts, stored.blocks) }, cautions.warnings);
   const showAll = `tenure plan show ${plan.plan} --full`;
@@ -74,7 +76,10 @@ export function planDisplay(plan: PlanDetail, documents: PlanDocuments, extent: 
     return { ...head, review, body: review, state: [], outcomes: [], next: [] };
   }
   const terms = [...extended.terms, ...cautions.terms, `Plan digest: ${plan.digest}`];
-  const state = [...stateLines(extent.full ? plan : withoutSoleAuthor(plan)), ...behindLines(plan.leavesBehind)];
+  const state = [
+    ...stateLines(extent.full ? plan : withoutSoleAuthor(plan)),
+    ...behindLines(plan.leavesBehind, overridden),
+  ];
   return {
     ...head,
     review: { ...extended, terms: [...state, ...terms] },

@@ -4,6 +4,7 @@ import { briefReview } from "../../../../plan/review/brief/brief-review.ts";
 import { reasonsByCause } from "../../../../plan/review/brief/stale-reasons.ts";
 import { defaultTitle, editTitle } from "../../../../plan/review/plan-title.ts";
 import { notCorrectedBlocks } from "../../../../plan/review/services/difference-text.ts";
+import { pulledOverrides } from "../../../../plan/review/brief/pulled-overrides.ts";
 import { reviewPlan } from "../../../../plan/review/review-plan.ts";
 import { reviewText } from "../../../../plan/review/review-text.ts";
 import { clipped } from "../../../../plan/text/value-text.ts";
@@ -122,6 +123,12 @@ test.each([
   expect(editTitle([change("s", { path, after })])).toBe(title);
 });
 
+test("the title of many edits has every key of a long entry", () => {
+  const port = "/net:settings/interface-configuration[active='act'][interface-name='HundredGigE0/0/1/0.200']";
+  const edits = ["a", "b", "c", "d"].map((name) => change("s", { path: `${port}/${name}`, after: "a" }));
+  expect(editTitle(edits)).toBe("change interface-configuration act HundredGigE0/0/1/0.200");
+});
+
 test("the title of many edits names their objects, and never the root of the configuration", () => {
   const paths = ["system/host-name", "policy[name='p']/term", "policy[name='p']/then", "snmp/contact"];
   const edits = paths.map((path) => change("s", { path: `/net:configuration/${path}`, after: "a" }));
@@ -200,4 +207,38 @@ test("stale reasons are stated by cause, and a reason without a known cause stay
     "the desired state of r1, r2 changed",
     "and 3 more",
   ]);
+});
+
+test("a leaf of type empty has no value in a warning", () => {
+  const path = leaf(1, "disable");
+  const overrides = { kind: "overrides", path, overridden: "desk", before: [null] };
+  const because = [{ device: "r2", path, reason: "overridden", required: [null] }];
+  const review = adoption(
+    { services: [{ service: "edit", lines: [overrides] }] },
+    { affected: [{ service: "desk", status: "inconsistent", because }] },
+  );
+  expect(review.warnings).toEqual([
+    "r1: overrides ports port e1 disable of service desk.",
+    "service desk becomes inconsistent (r2: requires ports port e1 disable, finds nothing).",
+  ]);
+});
+
+test("an effect that only says that an object changes is no warning beside the marked line", () => {
+  const effects = ["VRF blue changes", "routing policy IN, which is in use, changes"].map((message) => ({
+    ...{ kind: "VRF", message, operations: [leaf(1)] },
+  }));
+  const text = brief(adoption({ operations: [change("s")], effects }));
+  expect(text).toMatch(/mtu 1500 -> 9000 +! disruptive/u);
+  expect(text.match(/^Warning.*/gmu)).toEqual(["Warning: r1: routing policy IN, which is in use, changes."]);
+});
+
+test("a pull corrects only overrides of services that have a file in its origin", () => {
+  const broken = (service, file, reason) => ({ service, status: "inconsistent", file, because: [{ reason }] });
+  const affected = [
+    broken("port", "net/a/r1.yaml", "overridden"),
+    broken("elsewhere", "net/ab/r1.yaml", "overridden"),
+    broken("typed", undefined, "overridden"),
+    broken("dependent", "net/a/r1.yaml", "missing"),
+  ];
+  expect(pulledOverrides({ header: { affected }, sections: [] }, ["net/a"])).toEqual(["port"]);
 });
