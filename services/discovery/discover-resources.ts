@@ -56,8 +56,9 @@ export async function discoverResources(
   const inTemplates = isWanted(NATIVE) ? objectsInTemplates(present, readable, survey) : new Set<PresentObject>();
   const objects = present.filter((each) => !inTemplates.has(each));
 
-  const candidates = wanted.flatMap((each) => each.objects.map(resourceCandidate));
-  const onEmptyDevice = emptyDeviceOutput(readable, survey, options);
+  const documents = new Map(readable.map((object) => [object, resourceCandidate(object)]));
+  const candidates = [...documents.values()].filter(({ kind }) => isWanted(kind));
+  const onEmptyDevice = emptyDeviceOutput(documents, survey, options);
   options.onStep?.(`verifying ${counted(candidates.length, "object")}`);
   const fields = await prove(candidates, target, options);
   const owners = new SettingOwners(objects, readable, survey);

@@ -3,7 +3,7 @@ import { isWithin } from "../../model/path.ts";
 import { isWritten } from "../../resources/mapping/is-written.ts";
 import type { Yield } from "../compile/yield.ts";
 import { type Output, outputsOf, withItems } from "./rebuild.ts";
-import { type ReadObject, resourceCandidate } from "./resource-candidates.ts";
+import type { ReadObject } from "./resource-candidates.ts";
 import { restCandidates } from "./rest-candidates.ts";
 import type { Survey } from "./survey.ts";
 import type { Candidate, ProofOptions } from "./trials.ts";
@@ -20,10 +20,11 @@ export interface EmptyDeviceOutput {
 }
 
 export function emptyDeviceOutput(
-  objects: readonly ReadObject[],
+  documents: ReadonlyMap<ReadObject, Candidate>,
   survey: Survey,
   options: ProofOptions,
 ): EmptyDeviceOutput {
+  const objects = [...documents.keys()];
   let candidates: readonly Candidate[] | undefined;
   let output: ReturnType<EmptyDeviceOutput["yields"]> | undefined;
   const subtrees = new Set(objects.flatMap(ownNodes));
@@ -31,10 +32,7 @@ export function emptyDeviceOutput(
     restCandidates(survey, { subtrees, written, owned: new Set() });
   const others = (): readonly Candidate[] => (candidates ??= restWithout(new Set()));
   const compile = async (texts: ReadonlyMap<ReadObject, string>, rest: readonly Candidate[]): Promise<Outputs> => {
-    const writers = objects.map((object) => {
-      const candidate = resourceCandidate(object);
-      return { ...candidate, body: candidate.body + (texts.get(object) ?? "") };
-    });
+    const writers = [...documents].map(([object, each]) => ({ ...each, body: each.body + (texts.get(object) ?? "") }));
     const all = await outputsOf({ writers, others: rest }, withItems(survey.target, new Map()), options);
     return new Map(objects.map((object, index) => [object, all[index] ?? { yields: [], omitted: [] }]));
   };

@@ -41,13 +41,13 @@ export interface DiscoveryTarget extends Omit<InstanceTarget, "desired" | "secre
   readonly unmanaged?: readonly string[] | undefined;
 }
 
-type Prepared = Result<readonly PreparedInstance[]>;
+type Prepared = Result<readonly Pick<Trial, "source" | "prepared">[]>;
 
 export interface ProofOptions {
   /** That of the candidates which are no resource documents. */
   readonly definition?: DefinitionDocument | undefined;
   readonly providerConfigs?: ReadonlyMap<string, ProviderConfig>;
-  /** By their text, the documents that were read. Each round of one discovery reads most of them again. */
+  /** The documents that were read for one device, by head and body. Each round tries most of them again, under other names. */
   readonly prepared?: Map<string, Prepared>;
   /** Called between steps, so that the process can do other work. */
   readonly breathe: () => Promise<void>;
@@ -88,23 +88,33 @@ export function readTrials(
   candidate: Candidate,
   name: string,
   { device }: DiscoveryTarget,
-  options: ProofOptions,
+  { prepared: known, definition }: ProofOptions,
 ): Result<readonly Trial[]> {
-  const text = documentText(candidate, name, [device]);
-  const prepare = (): Prepared => preparedText(name, text, options);
-  const prepared = options.prepared === undefined ? prepare() : getOrCreate(options.prepared, text, prepare);
-  return mapOk(prepared, (all) => all.map((each) => ({ candidate, name, source: name, prepared: each })));
+  const prepare = (source: string): Prepared =>
+    preparedText(source, documentText(candidate, name, [device]), definition);
+  // A known text keeps its source under every name, so no other text may get that source.
+  const read =
+    known === undefined
+      ? prepare(name)
+      : getOrCreate(known, candidate.head + candidate.body, () => prepare(trialName(known.size)));
+  return mapOk(read, (all) =>
+    all.map(({ source, prepared }) => ({ candidate, name, source, prepared: renamed(prepared, name) })),
+  );
 }
 
-function preparedText(name: string, text: string, options: ProofOptions): Prepared {
-  const read = readServiceDocuments(name, text);
+function renamed(prepared: PreparedInstance, name: string): PreparedInstance {
+  return { ...prepared, instance: { ...prepared.instance, name } };
+}
+
+function preparedText(source: string, text: string, sought: DefinitionDocument | undefined): Prepared {
+  const read = readServiceDocuments(source, text);
   if (read.kind === "error") return read;
   const known = read.value.flatMap((instance) => {
     if (instance.kind !== "service") return [];
-    const definition = instance.ownDefinition ?? options.definition;
+    const definition = instance.ownDefinition ?? sought;
     return definition === undefined ? [] : [[instance, { definition, document: "" }] as const];
   });
-  return prepareInstances(known);
+  return mapOk(prepareInstances(known), (all) => all.map((prepared) => ({ source, prepared })));
 }
 
 export function compileTrials(

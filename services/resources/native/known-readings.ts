@@ -20,12 +20,14 @@ export class KnownReadings {
   readonly #bridgeTexts = new WeakMap<BridgeIds, string>();
 
   of(object: ObjectOnDevice, nodes: readonly StatedNode[]): KnownReading {
-    const { kind, spec, providerConfig, config } = object;
+    const { kind, spec, family, providerConfig, config } = object;
+    // The IDs differ between the rounds of a discovery, and only a family with `bridges` reads them.
+    const bridgeIds = family.bridges === undefined ? undefined : config.bridgeIds;
     const content = contentOf(nodes, config);
     const key = JSON.stringify([kind, resourceKey(kind, spec), providerConfig]) + contentText(content);
-    const readings = getOrCreate(this.#readings, this.#textOf(config.bridgeIds), () => new Map());
+    const readings = getOrCreate(this.#readings, this.#textOf(bridgeIds), () => new Map());
     return getOrCreate(readings, key, () => {
-      const read = readContent(object, content);
+      const read = readContent({ ...object, config: { ...config, bridgeIds } }, content);
       const locations = read?.nodes?.map(({ path, text, schema }) => ({ path, text, schema }));
       return { spec: read?.spec, reason: read?.reason, unreadFields: read?.unreadFields, nodes: locations };
     });

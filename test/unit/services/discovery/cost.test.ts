@@ -1,5 +1,6 @@
 /** The work of a discovery, counted in mappings, readings and list entries. */
 import { expect, onTestFinished, test, vi } from "vitest";
+import { Lexer } from "yaml";
 import { leafConfiguration } from "../../../../bench/fleet/junos-leaf.ts";
 import { dataFromXmlText } from "../../../../codec/xml/data-from-xml-text.ts";
 import { interfaceCapability } from "../../../../resources/families/junos/kinds/interface.ts";
@@ -27,7 +28,7 @@ test("a discovery maps each VLAN of a leaf at most four times", async () => {
   expect(ensure.mock.calls.length / VLANS).toBeLessThanOrEqual(4);
 });
 
-test("a discovery reads a gateway at most four times to check its native settings", async () => {
+test("a discovery reads a gateway at most twice to check its native settings", async () => {
   const read = vi.spyOn(interfaceCapability, "read");
   onTestFinished(() => read.mockRestore());
   const readingsOf = async (vlans: number): Promise<number> => {
@@ -38,7 +39,18 @@ test("a discovery reads a gateway at most four times to check its native setting
   };
   const few = await readingsOf(VLANS);
   const many = await readingsOf(2 * VLANS);
-  expect((many - few) / VLANS).toBeLessThanOrEqual(4);
+  expect((many - few) / VLANS).toBeLessThanOrEqual(2);
+});
+
+test("a discovery parses each document once, and a gateway again with its native settings", async () => {
+  const parse = vi.spyOn(Lexer.prototype, "lex");
+  onTestFinished(() => parse.mockRestore());
+  const lab = await leafWith(VLANS);
+  parse.mockClear();
+  await lab.discover();
+  const texts = parse.mock.calls.map(([text]) => text);
+  expect(texts.filter((text) => text.startsWith("kind: VLAN"))).toHaveLength(VLANS);
+  expect(texts.filter((text) => text.includes("  name: irb."))).toHaveLength(2 * VLANS);
 });
 
 test("twice the VLANs make a discovery list at most twice the entries", async () => {
