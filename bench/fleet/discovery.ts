@@ -3,6 +3,7 @@ import type { DiscoveryReport } from "../../client/cli/services/discovery-text.t
 import { startSimulator } from "../../simulator/simulator.ts";
 import { type BenchOptions, type Figure, type Sample, comparedFigure, medianSample } from "../figure.ts";
 import { LOGIN } from "./devices.ts";
+import { floorFigures } from "./discovery-floor.ts";
 import { OBJECTS_OF_VLAN, leafConfiguration, leafModules } from "./junos-leaf.ts";
 import { type FleetLab, withFleet } from "./lab.ts";
 
@@ -21,6 +22,7 @@ export function leafDiscoveryFigures({ runs }: BenchOptions): Promise<readonly F
     };
     await measured(500, 1);
     const { imported, discovered } = await measured(500);
+    const floor = await floorFigures(500, runs, imported);
     const small = await measured(400);
     const large = await measured(4000);
     return [
@@ -30,6 +32,7 @@ export function leafDiscoveryFigures({ runs }: BenchOptions): Promise<readonly F
         peer: imported,
         atMost: 4,
       }),
+      ...floor,
       comparedFigure({
         name: "discovery of 4,000 VLANs, against 400",
         ours: large.discovered,
