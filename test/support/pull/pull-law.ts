@@ -1,7 +1,9 @@
-/** The seeded property of the pull: an adopted device changes, its files are edited, and rules 1 to 4 must hold. */
+/** The seeded property of the pull: two adopted devices change, their files are edited, and rules 1 to 4 must hold. */
 import { isDeepStrictEqual } from "node:util";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
+import { isWithin } from "../../../model/path.ts";
+import { overridesOf } from "../../../services/overrides/overrides.ts";
 import { mergeFindings } from "../../../services/discovery/merge-findings.ts";
 import { Random } from "../../fuzz/random.ts";
 import { drawSetting } from "../resources/edits/draw-setting.ts";
@@ -15,12 +17,15 @@ import { compileSet } from "../resources/module-set.ts";
 import { putAccepted, valuesOf } from "../resources/rebuild.ts";
 import { policyService } from "../resources/samples.ts";
 import { runCount, testSeed } from "../seed.ts";
-import { type Files, pullInMemory } from "./pull-in-memory.ts";
+import { type Files, pullInMemory, unpulledPaths } from "./pull-in-memory.ts";
 import { parseCanonicalPath } from "../../../model/values/canonical-value.ts";
 import { valueOf } from "../results.ts";
 
 const ROUNDS = Number(process.env["TENURE_PULL_ROUNDS"] ?? runCount(3, 40));
 const DRAWS = 20;
+const DEVICES = ["r1", "r2"];
+
+type Pull = Awaited<ReturnType<typeof pullInMemory>>;
 
 export function familyPullLaw(set: FamilyCase): void {
   pullLaw(set, async () => {
@@ -30,11 +35,11 @@ export function familyPullLaw(set: FamilyCase): void {
   });
 }
 
-/** `start` gives a device without services. */
+/** `start` gives a device without services. It gets a twin, so most documents start as shared ones. */
 export function pullLaw(limits: Pick<FamilyCase, "lacks" | "moduleFaults">, start: () => Promise<ResourceLab>): void {
-  test("the files follow the device", { timeout: 60_000 * ROUNDS }, async () => {
+  test("the files follow the devices", { timeout: 60_000 * ROUNDS }, async () => {
     const story = await Story.adopted(await start(), limits);
-    for (let round = 0; round < ROUNDS; round += 1) await story.round();
+    for (let round = 0; round < ROUNDS; round += 1) await story.round(round % 3 === 2);
   });
 }
 
@@ -52,11 +57,35 @@ function replaced(files: Files, from: string, to: string): Files {
   return files.map(({ name, text }) => ({ name, text: text.replace(from, () => to) }));
 }
 
-async function discovered(lab: ResourceLab): Promise<Files> {
+async function discovered(lab: ResourceLab, targets: readonly string[]): Promise<Files> {
   const unowned = lab.fork();
   unowned.forgetServices();
-  const { files } = mergeFindings([{ device: "r1", ...(await unowned.discover()) }], []);
+  const findings = await unowned.discover();
+  const { files } = mergeFindings(
+    targets.map((device) => ({ device, ...findings })),
+    [],
+  );
   return files.map(({ path, text }) => ({ name: path, text }));
+}
+
+function documentsOn(files: Files, device: string): string[] {
+  return [...documentsOf(files).values()].filter((text) => parse(text).targets.includes(device));
+}
+
+function withTarget(text: string, device: string): string {
+  return text.replace(/^targets: .*/mu, `targets: [${device}]`);
+}
+
+/** The names of a document and of the copies that the pull has split from it. */
+function withCopies(name: string, before: Files, after: Files): string[] {
+  const old = documentsOf(before);
+  const isCopy = (each: string): boolean => !old.has(each) && each.replace(/-r\d(?:-\d+)?$/u, "") === name;
+  return [name, ...[...documentsOf(after).keys()].filter(isCopy)];
+}
+
+function changedDevices(before: ResourceLab, after: ResourceLab) {
+  const all = DEVICES.map((device) => ({ device, changes: changesOf(before.fork(device), after.fork(device)) }));
+  return all.filter(({ changes }) => changes.length > 0);
 }
 
 class Story {
@@ -67,9 +96,12 @@ class Story {
   readonly #deleted: string[] = [];
   #files: Files;
   #steps: string[] = [];
+  /** The targets of the document whose field the last step changed. */
+  #editedTargets: readonly string[] = [];
 
   static async adopted(lab: ResourceLab, limits: Pick<FamilyCase, "lacks" | "moduleFaults">): Promise<Story> {
-    const files = (await discovered(lab)).map(({ name, text }) => ({
+    lab.addTwin("r2");
+    const files = (await discovered(lab, DEVICES)).map(({ name, text }) => ({
       name,
       text: text.replace(/^name: (.*)$/gmu, "$& # about $1"),
     }));
@@ -84,46 +116,59 @@ class Story {
     this.#files = files;
   }
 
-  async round(): Promise<void> {
+  /** `converges`: one device gets the configuration of the other. */
+  async round(converges: boolean): Promise<void> {
     const lab = this.#lab;
     const applied = this.#files;
     const start = lab.fork();
     this.#steps = [`seed ${testSeed()}`];
-    const count = 1 + this.#random.below(3);
-    for (let left = count; left > 0; left -= 1) lab.acceptOverrides(await this.#changedDevice());
-    const changes = changesOf(start, lab);
-    const context = [...this.#steps, ...changes.map(({ path, after }) => `${after ? "+" : "-"} ${path}`)].join("\n");
+    const count = converges ? 0 : 1 + this.#random.below(3);
+    if (converges) this.#converge();
+    for (let left = count; left > 0; left -= 1) await this.#drift();
+    const changed = changedDevices(start, lab);
+    const lines = changed.flatMap(({ device, changes }) =>
+      changes.map(({ path, after }) => `${device} ${after ? "+" : "-"} ${path}`),
+    );
+    const context = [...this.#steps, ...lines].join("\n");
 
     const pulled = await pullInMemory(lab, applied, applied);
     expect(pulled.notes, context).toEqual([]);
+    if (pulled.files.length > 0) await this.#expectBehind(start.state.revision, context);
     this.#expectCarefulEdits(applied, pulled, context);
-    const [only] = changes;
-    if (
-      changes.length === 1 &&
-      only?.before?.kind === "leaf" &&
-      only.after !== undefined &&
-      this.#steps[1]!.startsWith("change")
-    )
+    expectNoRepeats(applied, pulled.after, context);
+    if (count === 1 && isOneValue(changed, this.#editedTargets))
       expect(addedLines(applied, pulled.after), `one line\n${context}`).toHaveLength(1);
     await this.#expectEditsKept(applied, pulled.after, context);
     await this.#expectFieldsMerged(applied, pulled.after, context);
-    await this.#expectRebuild(pulled.after, context);
+    if (changed.length > 0) await this.#expectRebuild(pulled.after, this.#random.of(changed).device, context);
 
     const drifted = lab.fork();
     lab.prune = true;
     await lab.put(joined(pulled.after));
-    expect(changesOf(drifted, lab), `a put has no operation\n${context}`).toEqual([]);
+    expect(changedDevices(drifted, lab), `a put has no operation\n${context}`).toEqual([]);
     const inconsistent = [...lab.state.services.keys()].filter((name) => lab.status(name) !== "consistent");
     expect(inconsistent, context).toEqual([]);
+    const rest = new Set(pulled.rests.flatMap((each) => each.rest.map(({ path }) => path)));
+    const unpulled = (await this.#unpulled(lab.state.revision)).filter((path) => !isWithin(path, rest));
+    expect(unpulled, `status is up to date, unless no document can state a value\n${context}`).toEqual([]);
     expect((await pullInMemory(lab, pulled.after, pulled.after)).files, `a pull after the put\n${context}`).toEqual([]);
     this.#files = pulled.after;
   }
 
-  #expectCarefulEdits(
-    before: Files,
-    { files, after }: Awaited<ReturnType<typeof pullInMemory>>,
-    context: string,
-  ): void {
+  #unpulled(lastPut: number): Promise<string[]> {
+    const adopted = Math.min(...[...this.#lab.state.services.values()].map(({ revision }) => revision));
+    return unpulledPaths(this.#lab, { adopted, lastPut });
+  }
+
+  /** Also after an unrelated put. */
+  async #expectBehind(lastPut: number, context: string): Promise<void> {
+    const { services, revision } = this.#lab.state;
+    if ([...services.values()].some((each) => overridesOf(each).length > 0)) return;
+    for (const each of [lastPut, revision])
+      expect(await this.#unpulled(each), `status is not up to date\n${context}`).not.toEqual([]);
+  }
+
+  #expectCarefulEdits(before: Files, { files, after }: Pull, context: string): void {
     const changes = new Map(files.flatMap(({ documents }) => documents.map(({ name, change }) => [name, change])));
     const now = documentsOf(after);
     for (const [name, text] of documentsOf(before)) {
@@ -133,16 +178,17 @@ class Story {
     }
   }
 
-  /** One document gets a field that no device has. The pull must give the same files, with that field or a conflict. */
+  /** One document gets a field that no device has. The pull must give the same files, with that field in it and its copies, or a conflict. */
   async #expectEditsKept(applied: Files, plain: Files, context: string): Promise<void> {
     const after = documentsOf(plain);
     const all = [...documentsOf(applied)];
     const touched = all.filter(([name, text]) => after.get(name) !== text);
     const [name] = this.#random.of(touched.length > 0 ? touched : all);
-    const edit = (files: Files): Files => {
-      const text = documentsOf(files).get(name)!;
+    const editOne = (files: Files, each: string): Files => {
+      const text = documentsOf(files).get(each)!;
       return replaced(files, text, text.replace(/^kind: .*\n/mu, "$&team: netops\n"));
     };
+    const edit = (files: Files): Files => withCopies(name, applied, files).reduce(editOne, files);
     const pulled = await pullInMemory(this.#lab, edit(applied), applied);
     if (after.has(name)) expect(documentsOf(pulled.after), context).toEqual(documentsOf(edit(plain)));
     else expect(pulled.notes, context).toMatchObject([{ reason: "conflict", subject: `service ${name}` }]);
@@ -157,57 +203,71 @@ class Story {
     const [name, text] = changed.find(([, each]) => parse(each).kind !== "Native") ?? [];
     if (name === undefined || text === undefined) return;
     const base = parse(text);
-    const desired = parse(after.get(name)!);
-    const shape = shapeOf(base.kind, namesOn(this.#lab, base.spec), this.#limits.lacks);
+    const shape = shapeOf(base.kind, namesOn(this.#lab.fork(base.targets[0]), base.spec), this.#limits.lacks);
     const edits = drawEdits(base.kind, base.spec, shape, this.#random);
-    if (edits.length === 0 || desired.kind !== base.kind) return;
+    if (edits.length === 0) return;
     const file = this.#random.of(edits).spec;
     const edited = replaced(applied, text, stringify({ ...base, spec: file }, { aliasDuplicateObjects: false }));
     const pulled = await pullInMemory(this.#lab, edited, applied);
-    const merged = parse(documentsOf(pulled.after).get(name)!).spec;
     const details = `${JSON.stringify([file, pulled.notes])}\n${context}`;
-    for (const field of Object.keys({ ...base.spec, ...file, ...desired.spec })) {
-      if (isDeepStrictEqual(base.spec[field], desired.spec[field])) expect(merged[field], details).toEqual(file[field]);
-      else if (isDeepStrictEqual(base.spec[field], file[field]))
-        expect(merged[field], details).toEqual(desired.spec[field]);
-      else if (pulled.notes.length === 0 && !isDeepStrictEqual(file[field], desired.spec[field]))
-        expect([file[field], desired.spec[field]], details).not.toContainEqual(merged[field]);
+    for (const each of withCopies(name, applied, plain)) {
+      const desired = parse(after.get(each)!);
+      if (desired.kind !== base.kind) continue;
+      expect([...documentsOf(pulled.after).keys()], details).toContain(each);
+      const merged = parse(documentsOf(pulled.after).get(each)!).spec;
+      expectMerge({ base: base.spec, file, desired: desired.spec, merged }, pulled.notes.length > 0, details);
     }
   }
 
-  async #expectRebuild(files: Files, context: string): Promise<void> {
-    const present = valuesOf(this.#lab);
+  async #expectRebuild(files: Files, device: string, context: string): Promise<void> {
+    const lab = this.#lab.fork(device);
+    const present = valuesOf(lab);
     const rebuiltBy = async (some: Files): Promise<string[]> => {
-      const empty = new ResourceLab(this.#lab.tree().schema);
-      await putAccepted(empty, joined(some).replaceAll("secretRef: existing", "secretRef: env:NEW"));
+      const text = documentsOn(some, device)
+        .map((each) => withTarget(each, "r1"))
+        .join("---\n");
+      const empty = new ResourceLab(lab.tree().schema);
+      await putAccepted(empty, text.replaceAll("secretRef: existing", "secretRef: env:NEW"));
       return [...valuesOf(empty)].flatMap(([path, value]) => (present.get(path) === value ? path : []));
     };
     const rebuilt = new Set(await rebuiltBy(files));
-    const lacking = (await rebuiltBy(await discovered(this.#lab))).filter((path) => !rebuilt.has(path));
+    const lacking = (await rebuiltBy(await discovered(lab, [device]))).filter((path) => !rebuilt.has(path));
     expect(lacking, `the files rebuild as much as new ones\n${context}`).toEqual([]);
   }
 
-  /** The device after one valid change. */
-  async #changedDevice(): Promise<ResourceLab> {
-    const documents = [...documentsOf(this.#files).values()];
+  #converge(): void {
+    const [model, device] = this.#random.below(2) === 0 ? DEVICES : DEVICES.toReversed();
+    this.#lab.acceptOverrides(this.#lab.fork(model), device);
+    this.#steps.push(`${device} gets the configuration of ${model}`);
+  }
+
+  /** Accepts one valid change, on one device or on each that it reaches. */
+  async #drift(): Promise<void> {
+    const lab = this.#lab;
     for (let draw = 0; draw < DRAWS; draw += 1) {
-      const running = this.#lab.fork();
-      const step = await this.#change(running, this.#random.of(documents));
-      if (step === undefined || changesOf(this.#lab, running).length === 0) continue;
-      if (newFindings(this.#lab, running, this.#limits).length > 0) continue;
-      this.#steps.push(step);
-      return running;
+      const device = this.#random.of(DEVICES);
+      const running = lab.fork(device);
+      const step = await this.#change(running, device);
+      const reached = changedDevices(lab, running).map((each) => each.device);
+      if (step === undefined || !reached.includes(device)) continue;
+      const devices = this.#random.below(3) === 0 ? reached : [device];
+      if (devices.some((each) => newFindings(lab.fork(each), running.fork(each), this.#limits).length > 0)) continue;
+      for (const each of devices) lab.acceptOverrides(running.fork(each));
+      this.#steps.push(`${devices.join()}: ${step}`);
+      return;
     }
     throw new RangeError(`no valid change in ${DRAWS} draws`);
   }
 
   /** Undefined if the change is refused. */
-  async #change(running: ResourceLab, text: string): Promise<string | undefined> {
+  async #change(running: ResourceLab, device: string): Promise<string | undefined> {
+    const text = this.#random.of(documentsOn(this.#files, device));
     const document = parse(text);
     const choice = this.#random.below(6);
+    this.#editedTargets = [];
     if (choice === 0) return this.#delete(running, text);
     if (choice === 1 && this.#deleted.length > 0) {
-      const again = this.#deleted.pop()!.replace(/^name: \S+/mu, "name: returned");
+      const again = withTarget(this.#deleted.pop()!, device).replace(/^name: \S+/mu, "name: returned");
       return (await refusalOf(running, again)) === undefined ? `create ${again}` : undefined;
     }
     if (choice === 2 || document.kind === "Native") return this.#addSetting(running, document.name);
@@ -215,6 +275,7 @@ class Story {
     const edits = drawEdits(document.kind, document.spec, shape, this.#random);
     if (edits.length === 0) return undefined;
     const { label, spec } = this.#random.of(edits);
+    if (label.startsWith("change")) this.#editedTargets = document.targets;
     const refusal = await refusalOf(running, stringify({ ...document, spec }, { aliasDuplicateObjects: false }));
     return refusal === undefined ? `${label} of ${document.name}: ${JSON.stringify(spec)}` : undefined;
   }
@@ -242,6 +303,41 @@ class Story {
     const drawn = paths.length === 0 ? undefined : drawSetting(tree, paths, this.#random);
     if (drawn !== undefined) running.load(drawn.tree);
     return drawn && `add ${drawn.path}`;
+  }
+}
+
+/** One leaf got another value, on each of the targets. */
+function isOneValue(changed: ReturnType<typeof changedDevices>, targets: readonly string[]): boolean {
+  const isOneLeaf = changed.every(
+    ({ changes: [only, other] }) => !other && only!.before?.kind === "leaf" && only!.after,
+  );
+  return isOneLeaf && changed.length === targets.length;
+}
+
+/** A device joins a shared document that says the same, and leaves it only if it differs. One that is named after its device is not shared. */
+function expectNoRepeats(before: Files, after: Files, context: string): void {
+  const old = documentsOf(before);
+  const contents = [...documentsOf(after)].map(([name, text]) => ({
+    name,
+    content: { ...parse(text), name: "", targets: [] },
+  }));
+  const shared = contents.filter(({ name }) => old.has(name) && !/-r\d(?:-\d+)?$/u.test(name));
+  const repeats = contents.filter(
+    ({ name, content }) => !old.has(name) && shared.some((each) => isDeepStrictEqual(each.content, content)),
+  );
+  expect(repeats, `no new document repeats a shared one\n${context}`).toEqual([]);
+}
+
+function expectMerge(
+  { base, file, desired, merged }: Record<"base" | "file" | "desired" | "merged", Record<string, unknown>>,
+  hasConflict: boolean,
+  details: string,
+): void {
+  for (const field of Object.keys({ ...base, ...file, ...desired })) {
+    if (isDeepStrictEqual(base[field], desired[field])) expect(merged[field], details).toEqual(file[field]);
+    else if (isDeepStrictEqual(base[field], file[field])) expect(merged[field], details).toEqual(desired[field]);
+    else if (!hasConflict && !isDeepStrictEqual(file[field], desired[field]))
+      expect([file[field], desired[field]], details).not.toContainEqual(merged[field]);
   }
 }
 
