@@ -16,7 +16,7 @@ export function pulledOverrides({ header, sections }: Documents, origins: readon
   );
   const isPulled = ({ service, file = "", because }: AffectedService): boolean =>
     origins.some((origin) => file.startsWith(`${origin}/`)) &&
-    because.every(({ reason }) => reason === "overridden") &&
+    because.every(({ reason }) => reason !== "missing") &&
     !deprived.has(service);
   const services = (header.affected ?? []).filter(isPulled).map(({ service }) => service);
   return sortNaturally(services, String);
