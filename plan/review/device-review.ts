@@ -99,7 +99,6 @@ export function reviewDevice(
   const nodeText = nodeTextFor(orders);
   const objects = objectsBehind(requested, sources);
   const deletions = deletionsOf(section.operations);
-  const disruptive = disruptivePaths(section);
   const remarked = (isLinked: boolean): readonly Change[] =>
     changes.map((change, index) => {
       const object = objects[index];
@@ -129,9 +128,7 @@ export function reviewDevice(
       ]),
       ...(direction === "accept" ? acceptedNotes(section, nodeText) : findingNotes(section, direction, all, nodeText)),
       ...(section.effects ?? []).map((each) =>
-        isVlanMove(each, section.operations) || repeatsMarks(each, disruptive)
-          ? bookkeeping(note(each.message))
-          : effectNote(each),
+        isVlanMove(each, section.operations) ? bookkeeping(note(each.message)) : effectNote(each),
       ),
       ...(section.completeness === "complete" ? [] : [warning("only part of the running configuration was read.")]),
       ...(section.checks ?? []).map((check) => note(checkText(check))),
@@ -147,12 +144,6 @@ function isVlanMove({ message, operations: paths }: SectionEffect, operations: r
   const lost = / no longer carries VLAN (\d+)$/u.exec(message)?.[1];
   const move = lost === undefined || paths.length !== 1 ? undefined : operations.find(({ path }) => path === paths[0]);
   return move?.op === "replace" && [lost, Number(lost)].some((vlan) => vlan === move.before);
-}
-
-/** `VRF blue changes` says no more than the marks on its lines. */
-function repeatsMarks({ message, operations: paths }: SectionEffect, disruptive: ReadonlySet<string>): boolean {
-  const isBare = /^(?!the )[^,]+ changes$/u.test(message);
-  return isBare && paths.length > 0 && paths.every((path) => disruptive.has(path));
 }
 
 function effectNote({ kind, message }: SectionEffect): Note {

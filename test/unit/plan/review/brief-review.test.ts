@@ -223,15 +223,6 @@ test("a leaf of type empty has no value in a warning", () => {
   ]);
 });
 
-test("an effect that only says that an object changes is no warning beside the marked line", () => {
-  const effects = ["VRF blue changes", "routing policy IN, which is in use, changes"].map((message) => ({
-    ...{ kind: "VRF", message, operations: [leaf(1)] },
-  }));
-  const text = brief(adoption({ operations: [change("s")], effects }));
-  expect(text).toMatch(/mtu 1500 -> 9000 +! disruptive/u);
-  expect(text.match(/^Warning.*/gmu)).toEqual(["Warning: r1: routing policy IN, which is in use, changes."]);
-});
-
 test("a pull corrects only overrides of services that have a file in its origin", () => {
   const broken = (service, file, reason) => ({ service, status: "inconsistent", file, because: [{ reason }] });
   const affected = [
