@@ -16,10 +16,19 @@ export const APPROVER = "on-call-approver@example.net";
 export const LIVE = ["ams-dc1-border-gateway-01", "ams-dc1-border-gateway-02", "ams-dc1-border-gateway-03"] as const;
 
 /** These exist only in the store, with the labels `role=leaf` and `site=ams|fra|lon`. Never check or plan them. */
-export const STORED = Array.from({ length: 200 - LIVE.length }, (_, index) => {
-  const site = ["ams", "fra", "lon"][index % 3] ?? "";
-  return { name: `${site}-dc2-pod${1 + (index % 4)}-access-leaf-${String(index + 1).padStart(3, "0")}`, site };
-});
+export const STORED = storedDevices(200 - LIVE.length);
+
+interface StoredDevice {
+  readonly name: string;
+  readonly site: string;
+}
+
+export function storedDevices(count: number): readonly StoredDevice[] {
+  return Array.from({ length: count }, (_, index) => {
+    const site = ["ams", "fra", "lon"][index % 3] ?? "";
+    return { name: `${site}-dc2-pod${1 + (index % 4)}-access-leaf-${String(index + 1).padStart(3, "0")}`, site };
+  });
+}
 
 /** Positions in STORED. The other devices have MTU 1500 on eth1, and are in sync. */
 export const UNUSUAL = {
@@ -99,11 +108,7 @@ export async function startCrowdedSite(
   try {
     const approver = rawApi({ dataFolder: site.folder, actor: APPROVER });
     const live = await site.imported(LIVE, { initialConfigXml: CONFIG });
-    const { id } = await site.show(LIVE[0]);
-    await site.worker().shutDown();
-    const store = await openStore({ dataFolder: site.folder, reserveBytes: 0 });
-    await copyDevice(store, id).finally(() => store.close());
-    await site.restart();
+    await storeCopies(site, LIVE[0], STORED);
 
     const title = "Attach the first three tenants to the Amsterdam border gateway";
     const tenants = await site.put(DOCUMENTS.map((each) => JSON.stringify(each)).join("\n---\n"), { title });
@@ -127,12 +132,21 @@ export async function startCrowdedSite(
   }
 }
 
-/** Writes STORED as copies of an imported device, twenty to a revision. */
-async function copyDevice(store: GraphStore, original: string): Promise<void> {
+/** Stores copies of an imported device, and restarts the server. */
+export async function storeCopies(site: Site, original: string, copies: readonly StoredDevice[]): Promise<void> {
+  const { id } = await site.show(original);
+  await site.worker().shutDown();
+  const store = await openStore({ dataFolder: site.folder, reserveBytes: 0 });
+  await copyDevice(store, id, copies).finally(() => store.close());
+  await site.restart();
+}
+
+/** Twenty to a revision. */
+async function copyDevice(store: GraphStore, original: string, copies: readonly StoredDevice[]): Promise<void> {
   const [record, desired] = [await store.device(original), await store.desiredDevice(original)];
   if (record?.moduleSet === undefined || desired === undefined) throw new Error("the device is not imported");
   const { moduleSet } = record;
-  const devices = STORED.map(({ name, site }, index) => ({ id: `d-stored${index}`, name, site, index }));
+  const devices = copies.map(({ name, site }, index) => ({ id: `d-stored${index}`, name, site, index }));
   for (const { id, name, site } of devices) {
     const device = { ...record, id, name, host: `${name}.invalid`, port: 830, labels: { role: "leaf", site } };
     await store.putDevice({ device, actor: AUTHOR, key: id });
