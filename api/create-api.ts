@@ -23,6 +23,7 @@ import { type WorkerOptions, addWorkerRoutes } from "./workers/routes.ts";
 import { addPlanRoutes } from "./plans/routes.ts";
 import { addQueryRoutes } from "./queries/routes.ts";
 import { type SourceOptions, addSourceRoutes } from "./sources/routes.ts";
+import { addPortRoutes } from "./ports/routes.ts";
 import { addPullRoutes } from "./pulls/routes.ts";
 import { addServiceRoutes } from "./services/routes.ts";
 import type { AuthSettings } from "../runtime/api/auth-settings.ts";
@@ -146,6 +147,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   addDeviceRoutes(app, context, options);
   addCredentialRoutes(app, context);
   addServiceRoutes(app, context);
+  addPortRoutes(app, context);
   addPullRoutes(app, context);
   addComplianceRoutes(app, context, options);
   addChangeRoutes(app, context);

@@ -11,6 +11,7 @@ import type { PutNotes } from "../plan/documents/difference.ts";
 import type { Explanation } from "../services/ownership/explanation.ts";
 import type { DeviceWish } from "../services/ownership/device-wish.ts";
 import type { SealedValue } from "../model/value.ts";
+import type { PortChanges } from "../services/ports/port-changes.ts";
 import type { SubmissionOptions } from "../services/put/put-request.ts";
 import type { SeparateCommit } from "./commit.ts";
 
@@ -47,6 +48,16 @@ export interface SubmissionDocument extends SubmissionOptions {
   readonly onlyDevice?: string | undefined;
   /** The version that the services of `refresh` move to. */
   readonly upgrade?: { readonly definition: string; readonly version: string } | undefined;
+  /** In place of files. */
+  readonly portEdit?: StoredPortEdit | undefined;
+}
+
+export interface StoredPortEdit {
+  /** Its id. */
+  readonly device: string;
+  /** `expect` is the digest that a port must have. */
+  readonly ports: readonly { readonly name: string; readonly expect?: string | undefined }[];
+  readonly changes: PortChanges;
 }
 
 /** A submission with files, as it is stored. Releases before 0.7 stored the `SubmissionDocument`. */

@@ -12,6 +12,8 @@ export interface InstanceDetails {
   readonly origin?: string;
   /** The name of its file in that directory. Release 0.4 did not record it. */
   readonly file?: string;
+  /** A port edit created it, and no put of a directory has had its file since. A prune keeps it. */
+  readonly unfiled?: { readonly splitFrom?: string | undefined } | undefined;
   readonly resources?: readonly DeviceResources[];
   /** Of its parameters, or of the spec of a resource document. */
   readonly spellings?: Spellings;

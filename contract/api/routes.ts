@@ -14,6 +14,7 @@ import { exportRoutes } from "./export/routes.ts";
 import { impactRoutes } from "./impact/routes.ts";
 import { planRoutes } from "./plans/routes.ts";
 import { poolRoutes } from "./pools/routes.ts";
+import { portRoutes } from "./ports/routes.ts";
 import { pullRoutes } from "./pulls/routes.ts";
 import { queryRoutes } from "./queries/routes.ts";
 import { reportRoutes } from "./reports/routes.ts";
@@ -32,6 +33,7 @@ type RouteTables = typeof systemRoutes &
   typeof serviceRoutes &
   typeof sourceRoutes &
   typeof poolRoutes &
+  typeof portRoutes &
   typeof pullRoutes &
   typeof freezeRoutes &
   typeof calendarRoutes &
@@ -56,6 +58,7 @@ export const routes: RouteTables = {
   ...serviceRoutes,
   ...sourceRoutes,
   ...poolRoutes,
+  ...portRoutes,
   ...pullRoutes,
   ...freezeRoutes,
   ...calendarRoutes,

@@ -153,7 +153,7 @@ export function escapedSpec(value: unknown): unknown {
     : value;
 }
 
-function written(value: unknown, form?: "without-empty-lists"): unknown {
+export function written(value: unknown, form?: "without-empty-lists"): unknown {
   if (Array.isArray(value)) return value.map((each) => written(each, form));
   if (!isCollection(value)) return value;
   return Object.fromEntries(

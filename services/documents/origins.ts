@@ -12,6 +12,15 @@ export interface SubmittedFiles {
   readonly prune?: boolean | undefined;
   /** Subdirectories whose files were left out because they hold tests or procedures. */
   readonly skipped?: readonly string[] | undefined;
+  /** The services that a port edit creates. */
+  readonly unfiled?: readonly UnfiledService[] | undefined;
+}
+
+export interface UnfiledService {
+  readonly name: string;
+  /** The directory into which a pull writes it. */
+  readonly origin: string | undefined;
+  readonly splitFrom: string | undefined;
 }
 
 /** A hidden subdirectory is not read with its parent, so its instances are not gone. */
@@ -32,7 +41,8 @@ export function prunedInstances(
 ): readonly ServiceState[] {
   if (submission.prune !== true) return [];
   const names = new Set(submitted.map(({ name }) => name));
-  return services.filter(({ name, details }) => !names.has(name) && isSubmitted(submission, details?.origin));
+  const filed = services.filter(({ details }) => details?.unfiled === undefined);
+  return filed.filter(({ name, details }) => !names.has(name) && isSubmitted(submission, details?.origin));
 }
 
 export type PruneDiagnosticCode = "prune-skipped";
@@ -68,14 +78,17 @@ export function withOrigins(
   });
 }
 
-export type Place = Pick<InstanceDetails, "origin" | "file">;
+export type Place = Pick<InstanceDetails, "origin" | "file" | "unfiled">;
 
 export function originFinder(
   submission: SubmittedFiles,
   services: ReadonlyMap<string, ServiceState>,
 ): (instance: Pick<PutInstance, "name" | "position">) => Place {
   const directories = new Map(submission.files.map(({ name, directory }) => [name, directory]));
+  const created = new Map(submission.unfiled?.map((each) => [each.name, each]));
   return ({ name, position }) => {
+    const added = created.get(name);
+    if (added !== undefined) return unfiledPlace(added);
     const directory = directories.get(position.source);
     const recorded = services.get(name)?.details;
     // A single file comes with its absolute directory, which does not say whether it has left a named origin.
@@ -83,6 +96,11 @@ export function originFinder(
     const origin = follows ? (directory ?? recorded?.origin) : recorded?.origin;
     const isThere = directory !== undefined && (origin === undefined || origin === directory);
     const file = isThere ? position.source.split("/").at(-1) : recorded?.file;
-    return { ...(origin !== undefined && { origin }), ...(file !== undefined && { file }) };
+    const mark = recorded?.unfiled && { unfiled: isSubmitted(submission, directory) ? undefined : recorded.unfiled };
+    return { ...(origin !== undefined && { origin }), ...(file !== undefined && { file }), ...mark };
   };
+}
+
+function unfiledPlace({ origin, splitFrom }: UnfiledService): Place {
+  return { ...(origin !== undefined && { origin }), unfiled: splitFrom === undefined ? {} : { splitFrom } };
 }

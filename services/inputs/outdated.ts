@@ -168,3 +168,11 @@ function onDevices(
   const devices = [...names].sort();
   return [{ ...reason, devices, message: `${text} ${namesText(devices)}` }];
 }
+
+/** With these, a service still gives the output of its last put. */
+const HARMLESS: readonly OutdatedReason["kind"][] = ["family", "renamed", "not-imported"];
+
+/** The first reason for which a put of the unchanged document may change a device. */
+export function outputReason(service: ServiceState, present: PresentInputs): OutdatedReason | undefined {
+  return outdatedReasons(service, present).find(({ kind }) => !HARMLESS.includes(kind));
+}

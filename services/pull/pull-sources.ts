@@ -59,6 +59,8 @@ export interface NewerDocument {
   readonly base?: string | undefined;
   /** Absent if it was removed. */
   readonly stored?: string | undefined;
+  /** A port edit created it as a copy of this service. */
+  readonly splitFrom?: string | undefined;
   /** The names of the members that may hold secrets. `params` means all. */
   readonly hidden: readonly string[];
 }

@@ -12,7 +12,7 @@ import { ProposeLink, useMayChange } from "../propose/propose-link.tsx";
 import { MissedNotice } from "../running/recorded.tsx";
 import { RecordedDrift } from "../running/recorded-drift.tsx";
 import { DeviceStatus, LastContact, labelsText } from "./device-status.tsx";
-import { ViewContent, ViewTabs, useView } from "./device-views.tsx";
+import { ViewContent, ViewTabs, usePortsAhead, useView } from "./device-views.tsx";
 import { Differences } from "./differences.tsx";
 import { CheckButton, CheckFailures, DriftPlanButtons, useDriftCheck } from "./drift.tsx";
 import { ImportButton } from "./first-import.tsx";
@@ -21,6 +21,7 @@ import { NodeHistory } from "./node-history.tsx";
 export function DevicePage(): ReactNode {
   const { name = "" } = useParams();
   const query = useRoute("GET /v1/devices/:device", { params: { device: name } }, POLL);
+  usePortsAhead(name);
   return <Loaded query={query}>{(device) => <Device key={device.id} device={device} />}</Loaded>;
 }
 
@@ -44,7 +45,7 @@ function Device({ device }: { readonly device: DeviceDetail }): ReactNode {
       {running?.missed && <MissedNotice missed={running.missed} />}
       <Notice tone="busy" title="Freezes" lines={device.freezes?.map(freezeLine) ?? []} />
       <Notice tone="warn" title="Warnings for every change" lines={device.warnings ?? []} />
-      <div className="columns">
+      <div className={view === "ports" ? "stack" : "columns"}>
         <div className="stack">
           {section !== undefined && <Differences device={device} section={section} />}
           <ViewTabs view={view} />

@@ -1,7 +1,9 @@
 /** The tabs of a device's page. None of them contacts the device. */
-import { type ReactNode, useEffect, useRef } from "react";
+import { type ReactNode, Suspense, lazy, useEffect, useRef } from "react";
 import { Link, useSearchParams } from "react-router";
 import type { DeviceDetail } from "../../../contract/api/devices/views.ts";
+import { useRoute } from "../../api/queries.ts";
+import { Loading } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
 import { useFilter } from "../../components/url-state.ts";
 import { Comparison } from "../running/comparison.tsx";
@@ -11,11 +13,28 @@ import { Versions } from "../running/versions.tsx";
 import { ConfigurationTree } from "./configuration-tree.tsx";
 import { DesiredConfiguration } from "./desired-configuration.tsx";
 
-const VIEWS = ["running", "desired", "versions", "compare", "owners"] as const;
+const VIEWS = ["running", "ports", "desired", "versions", "compare", "owners"] as const;
 type View = (typeof VIEWS)[number];
 
-const LABELS = { running: "Running", desired: "Desired", versions: "Versions", compare: "Compare", owners: "Owners" };
+const LABELS = {
+  running: "Running",
+  ports: "Ports",
+  desired: "Desired",
+  versions: "Versions",
+  compare: "Compare",
+  owners: "Owners",
+};
 const HISTORY_VIEWS = { running: RunningConfiguration, versions: Versions, compare: Comparison };
+
+const loadPorts = () => import("../ports/ports-tab.tsx");
+const PortsTab = lazy(async () => ({ default: (await loadPorts()).PortsTab }));
+
+/** Asks for the tab's code and its ports together with the device, and not one after the other. */
+export function usePortsAhead(device: string): void {
+  const enabled = useView() === "ports";
+  useRoute("GET /v1/devices/:device/ports", { params: { device } }, { enabled, notifyOnChangeProps: [] });
+  useEffect(() => void (enabled && loadPorts()), [enabled]);
+}
 
 /** A link to a node has only its `path`. */
 export function useView(): View {
@@ -44,6 +63,12 @@ export function ViewTabs({ view }: { readonly view: View }): ReactNode {
 
 export function ViewContent({ device, view }: { readonly device: DeviceDetail; readonly view: View }): ReactNode {
   if (view === "owners") return <Owners device={device.name} />;
+  if (view === "ports")
+    return (
+      <Suspense fallback={<Loading />}>
+        <PortsTab device={device} />
+      </Suspense>
+    );
   if (view === "desired") return <DesiredConfiguration device={device} />;
   const recorded = recordedOf(device);
   const HistoryView = HISTORY_VIEWS[view];

@@ -8,6 +8,8 @@ import { RefusedError } from "../../base/refused-error.ts";
 import type { DesiredState, RevisionBody } from "../../../services/desired-state.ts";
 import { type CompiledSubmission, schemasFor } from "../../inventory/compile-context.ts";
 import { compilePut } from "./put.ts";
+import { compilePortEdit } from "./port-edit.ts";
+import type { PutTerms } from "./put-state.ts";
 import { compileRemove, compileRemoveDefinition } from "./removal.ts";
 import { compileRollback } from "./rollback.ts";
 import { canonicalText } from "../../../graph/documents/typed-documents.ts";
@@ -110,7 +112,7 @@ async function compile(
       const unread = await loadList(context.store, request.unread ?? []);
       // A retry compiles only documents that a person has approved.
       const agent = document.retry === undefined ? request.agent : undefined;
-      const compiled = await compilePut({ ...context, agent, limitsSecretRefs }, document, {
+      const terms: PutTerms = {
         driftOf: (id) => knownDrift(context, id),
         commit: submission.commit,
         documentScope,
@@ -118,9 +120,13 @@ async function compile(
         roles,
         throwIfCancelled,
         unread,
-      }).catch(async (error: unknown) => {
-        throw error instanceof RefusedError ? await redactedRefusal(context, document, error) : error;
-      });
+      };
+      if (document.portEdit !== undefined) return compilePortEdit(context, document.portEdit, terms);
+      const compiled = await compilePut({ ...context, agent, limitsSecretRefs }, document, terms).catch(
+        async (error: unknown) => {
+          throw error instanceof RefusedError ? await redactedRefusal(context, document, error) : error;
+        },
+      );
       const [silent] = unread;
       // Such a request asked for nothing but this repair.
       if (silent && document.repair === undefined && compiled.proposal.body.services.length === 0)

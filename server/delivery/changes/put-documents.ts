@@ -36,6 +36,7 @@ import { firstCostError } from "../../intent/compliance/try-rules.ts";
 import type { DocumentTerms } from "./newer-puts/comparison.ts";
 import { type NewerPuts, keepNewerPuts } from "./newer-puts/keep-newer.ts";
 import { missingFiles } from "./newer-puts/missing-files.ts";
+import { checkUnfiled } from "./newer-puts/unfiled-services.ts";
 import type { DocumentScope } from "../commits/separate/separate-commits.ts";
 import { roundInstances } from "../procedures/round-put.ts";
 
@@ -113,6 +114,8 @@ export async function readDocuments(
   const warnings = [...live.warnings, ...calendarWarnings, ...(pending.kind === "ok" ? pending.warnings : [])];
   const defined = new Set([...all, ...newer.renamed].map(({ name }) => name));
   const absent = [...stored.values()].filter(({ name }) => !defined.has(name));
+  const replaced = submission.repair === undefined ? [...documents.keys()] : newer.undone.map(({ service }) => service);
+  const unfiled = checkUnfiled(submission, absent, replaced);
   const { deleted, notices } = await missingFiles(context, submission, terms.commit, absent);
   const removed = [...pruned.map(({ name }) => name), ...deleted.filter((name) => isOwn({ name }))];
   refuseForeignRepairs(submission, documentScope);
@@ -128,7 +131,7 @@ export async function readDocuments(
     renames,
     stored,
     pruned: removed,
-    notices,
+    notices: [...notices, ...unfiled],
     newer,
     warnings,
   };
@@ -188,7 +191,7 @@ function versionOf(
   return follows && details?.inputs?.pinned !== true ? {} : { version };
 }
 
-type ExpectDiagnosticCode = "service-exists" | "service-changed";
+export type ExpectDiagnosticCode = "service-exists" | "service-changed";
 
 /** A put replaces a whole instance, so a form says which one its user has seen. `plan refresh` checks it again. */
 async function refuseUnexpected(

@@ -1,9 +1,9 @@
 /** Makes the proposal of a put, a refresh, a pull request or a sync. Writes only documents. */
 import type { SubmissionDocument } from "../../../contract/documents.ts";
-import { put } from "../../../services/put/put.ts";
+import { type ProposedPut, put } from "../../../services/put/put.ts";
 import { type CompileContext, type CompiledSubmission, orRefuse } from "../../inventory/compile-context.ts";
 import { storeOwnDocuments } from "../../intent/changes/put-definitions.ts";
-import { readDocuments } from "./put-documents.ts";
+import { type PutDocuments, readDocuments } from "./put-documents.ts";
 import { putNotes } from "./put-notes.ts";
 import { type PutTerms, presentState } from "./put-state.ts";
 import { putWarnings } from "./put-warnings.ts";
@@ -16,7 +16,13 @@ export async function compilePut(
 ): Promise<CompiledSubmission> {
   const documents = await readDocuments(context, submission, terms);
   const request = { ...documents, unread: new Set(terms.unread?.map(({ device }) => device)) };
-  const { compiled, state, proposal } = orRefuse(await put(request, presentState(context, documents, terms)));
+  return finishPut(documents, orRefuse(await put(request, presentState(context, documents, terms))));
+}
+
+export async function finishPut(
+  documents: PutDocuments,
+  { compiled, state, proposal }: ProposedPut,
+): Promise<CompiledSubmission> {
   await storeOwnDocuments(documents.store, documents.instances, documents.stored);
   const warnings = putWarnings(compiled, documents.records);
   return { state, proposal, warnings, terms: await putNotes(documents, compiled, proposal) };

@@ -3,6 +3,7 @@ import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { ServiceState } from "../../../services/desired-state.ts";
 import { instancesEqual } from "../../../services/ownership/instance-differences.ts";
+import { splitServices } from "../../../services/ports/splits.ts";
 import { type PlanParts, planScope } from "../../base/stored/plan-scope.ts";
 import { planParts } from "../../base/stored/stored-plan.ts";
 import { stepBodies } from "../../base/stored/stored-procedure.ts";
@@ -31,14 +32,19 @@ export function serviceReach({ name, targets }: Pick<ServiceState, "name" | "tar
   return { devices: targets.map((id) => ({ id, service: name })), fleetWide: [] };
 }
 
-/** A changed service counts with its old and its new targets, because its parameters hold for all of them. */
+/**
+ * A changed service counts with its old and its new targets, because its parameters hold for all of them.
+ * One that only gives a port to a copy does not: the copy counts.
+ */
 export async function changeReach(store: GraphStore, parts: PlanParts): Promise<Reach> {
   const { body } = parts;
   const devices = deviceReach(planScope(parts).map(({ device }) => device));
   if (body === undefined) return devices;
   const services = new Map((body.services.length === 0 ? [] : await store.services()).map((each) => [each.name, each]));
+  const split = splitServices(body, services);
   const targets = body.services.flatMap((write) => {
     const present = services.get(write.name);
+    if (split.has(write.name)) return [];
     if (write.kind === "remove") return present === undefined ? [] : [present];
     if (present === undefined) return [write];
     return instancesEqual(present, write) ? [] : [present, write];

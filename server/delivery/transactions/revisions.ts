@@ -90,7 +90,8 @@ async function requestOf({ store }: ServerContext, submission: CommitRequest["su
   if (submission?.kind === "rollback" || submission?.kind === "revert") return { request: submission.kind };
   if (submission?.kind !== "put") return {};
   const document = await unlessPruned(storedSubmission(store, submission.document));
-  return document?.format === "tenure-submission/1" && document.files.length === 0 ? { request: "refresh" } : {};
+  const hasNoFile = document?.format === "tenure-submission/1" && document.files.length === 0;
+  return hasNoFile && document.portEdit === undefined ? { request: "refresh" } : {};
 }
 
 /** Adopted nodes must not make the desired configuration invalid. */

@@ -95,6 +95,7 @@ class Comparison {
       ...document,
       base: base && (await unlessPruned(storedText(store, base, present))),
       stored: await storedText(store, service, present),
+      splitFrom: service.details?.unfiled?.splitFrom,
       hidden: await (await hiddenParameters(this.#context))(documentsOf(service), service.targets),
     });
   }

@@ -5,8 +5,7 @@ import { sortNaturally } from "../../../model/natural-order.ts";
 import { breathe } from "../../../runtime/in-turns.ts";
 import type { ServiceState } from "../../../services/desired-state.ts";
 import type { Submission } from "../../../services/documents/documents.ts";
-import type { OutdatedReason } from "../../../services/inputs/outdated-reason.ts";
-import { type PresentInputs, outdatedReasons } from "../../../services/inputs/outdated.ts";
+import { type PresentInputs, outputReason } from "../../../services/inputs/outdated.ts";
 import { contradictedEdits } from "../../../services/pull/contradicted-edits.ts";
 import { Directory, type FileChange } from "../../../services/pull/files/directory.ts";
 import {
@@ -38,9 +37,6 @@ import { type Moment, presentMoment } from "./pull-moment.ts";
 import { originOf, servicesOf } from "./pull-origin.ts";
 import { type OnProgress, withProgress } from "./pull-progress.ts";
 import { unlessRefused } from "./unless-refused.ts";
-
-/** With these, a service still gives the output of its last put. */
-const HARMLESS: readonly OutdatedReason["kind"][] = ["family", "renamed", "not-imported"];
 
 export async function pulledDocuments(
   { caches }: CacheContext,
@@ -163,7 +159,7 @@ function frozenServices(
 ): ReadonlyMap<string, string> {
   const frozen = new Map<string, string>();
   for (const service of services) {
-    const reason = outdatedReasons(service, present).find(({ kind }) => !HARMLESS.includes(kind));
+    const reason = outputReason(service, present);
     if (reason !== undefined) frozen.set(service.name, `it is outdated (${reason.message}). Put the directory first`);
     if (held.has(service.name)) frozen.set(service.name, "a procedure holds one of its devices");
   }

@@ -16,6 +16,7 @@ import {
 import { waitingConditions } from "../../resources/conditions.ts";
 import { expandResources } from "../../resources/expand-resources.ts";
 import { objectKey } from "../../resources/predecessors.ts";
+import type { ExpandedResource } from "../../resources/resource-edit.ts";
 import { EXISTING_SECRET } from "../../../resources/mapping/config-node.ts";
 import { type Data, type DataMap, dataText, mapMembers, withMembers } from "../data/document-data.ts";
 
@@ -41,9 +42,18 @@ export async function objectsOf(
   target: DiscoveryTarget,
   options: ProofOptions,
 ): Promise<readonly string[]> {
+  return (await resourcesOf(document, target, options)).map(({ summary }) => objectKey(summary));
+}
+
+/** Empty if the document cannot be evaluated for the device. */
+export async function resourcesOf(
+  document: DataMap,
+  target: DiscoveryTarget,
+  options: ProofOptions,
+): Promise<readonly ExpandedResource[]> {
   const [trial] = trialsOf(document, target, options);
   const expanded = trial && (await withPauses(expandResources(trial.prepared, target), options.breathe));
-  return expanded?.kind === "ok" ? expanded.value.map(({ summary }) => objectKey(summary)) : [];
+  return expanded?.kind === "ok" ? expanded.value : [];
 }
 
 /**

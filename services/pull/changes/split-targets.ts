@@ -49,7 +49,14 @@ export function combined(stored: DataMap, all: readonly DeviceWording[], taken: 
   const document = kept[0]?.wording ?? stored;
   const leaving = all.flatMap((each) => (kept.includes(each) || each.isNew ? [] : each.device));
   const joining = kept.flatMap(({ device, isNew }) => (isNew ? device.name : []));
-  const splits = [...groups.values()].filter((group) => group !== kept).map((group) => copyFor(group, taken));
+  const others = [...groups.values()].filter((group) => group !== kept);
+  const splits = others.map((group) =>
+    copyFor(
+      group[0]?.wording ?? {},
+      group.map(({ device }) => device.name),
+      taken,
+    ),
+  );
   return { document: withTargets(document, leaving, joining), splits };
 }
 
@@ -72,7 +79,7 @@ function isCommonChange(stored: Field, next: Field, others: readonly Field[]): b
   });
 }
 
-function withTargets(document: DataMap, leaving: readonly PullDevice[], joining: readonly string[]): DataMap {
+export function withTargets(document: DataMap, leaving: readonly PullDevice[], joining: readonly string[]): DataMap {
   const written = member(document, "targets");
   if (!isList(written)) return excluding(document, leaving);
   const names = new Set(leaving.map(({ name }) => name));
@@ -84,17 +91,19 @@ function withTargets(document: DataMap, leaving: readonly PullDevice[], joining:
 
 function excluding(document: DataMap, devices: readonly PullDevice[]): DataMap {
   if (devices.length === 0) return document;
+  return withCondition(document, devices.map(({ name }) => `device != '${name}'`).join(" && "));
+}
+
+export function withCondition(document: DataMap, added: string): DataMap {
   const condition = textMember(document, "when");
   const earlier = condition === "" ? [] : [/\|\||\?/u.test(condition) ? `(${condition})` : condition];
-  const when = [...earlier, ...devices.map(({ name }) => `device != '${name}'`)].join(" && ");
+  const when = [...earlier, added].join(" && ");
   const keys = interleaved(Object.keys(document), ["targets", "when"]);
   return withMembers({}, { ...Object.fromEntries(keys.map((key) => [key, member(document, key)])), when });
 }
 
-function copyFor(group: readonly DeviceWording[], taken: ReadonlySet<string>): DataMap {
-  const wording = group[0]?.wording ?? {};
-  const names = group.map(({ device }) => device.name);
-  const targets = sortNaturally(names, String);
+export function copyFor(wording: DataMap, devices: readonly string[], taken: ReadonlySet<string>): DataMap {
+  const targets = sortNaturally(devices, String);
   const withEnd = (end: string): string => textMember(wording, "name").slice(0, NAME_LENGTH - end.length) + end;
   const scope = slug(targets[0] ?? "").slice(0, 30);
   let name = slug(withEnd(`-${scope}`));

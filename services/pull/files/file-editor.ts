@@ -86,7 +86,15 @@ export class FileEditor {
     else if (written !== undefined) this.#merge(written, { base, file, desired }, isEdited);
     else if (isEdited)
       this.#note("conflict", id, written, "the files no longer have it, but it has changed in desired state");
-    else this.#place(desired, { text: dataText(desired), path: `${difference.name}.yaml`, tenant: undefined });
+    else
+      this.#place(desired, { text: this.#textOf(desired, newer), path: `${difference.name}.yaml`, tenant: undefined });
+  }
+
+  /** A copy gets the comments and the field order of the document that it was split from. */
+  #textOf(data: DataMap, newer: NewerDocument | undefined): string {
+    const source = this.#directory.find(documentId({ kind: "service", name: newer?.splitFrom ?? "" }));
+    const copy = source && this.#directory.isSeparate(source) ? this.#directory.copyOf(source, data) : undefined;
+    return copy ?? dataText(data);
   }
 
   #delete(id: string, written: ServiceDocument | undefined): void {

@@ -103,6 +103,11 @@ const AT_SITE: Readonly<Record<string, (site: string, lab: ScopedLab) => Request
   "POST /v1/devices/:device/save": onDevice("save"),
   "POST /v1/devices/:device/test": onDevice("test", { path: EDIT.path }),
   "POST /v1/devices/:device/restore": onDevice("restore", { version: 1, mode: "plan" }),
+  "POST /v1/devices/:device/ports": onDevice("ports", {
+    ports: [{ name: "eth0" }],
+    changes: { enabled: false },
+    mode: "plan",
+  }),
   "POST /v1/imports": naming("/v1/imports", { mode: "preview", empty: "refuse" }),
   "POST /v1/drift-checks": naming("/v1/drift-checks"),
   "POST /v1/state-reads": naming("/v1/state-reads"),

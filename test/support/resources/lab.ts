@@ -76,7 +76,7 @@ export class ResourceLab {
 
   async put(documents: Documents): Promise<readonly PutInstance[]> {
     const { compiled, proposal } = valueOf(await this.#propose(documents));
-    this.#accept(proposal);
+    this.accept(proposal);
     return compiled.outputs;
   }
 
@@ -90,7 +90,7 @@ export class ResourceLab {
   remove(...names: readonly string[]): void {
     const removals = names.map((name) => ({ kind: "remove", name }) as const);
     const { accessOf } = this.#present();
-    this.#accept(valueOf(propose(this.#state, new Map([["r1", this.#schema]]), removals, [], { accessOf })));
+    this.accept(valueOf(propose(this.#state, new Map([["r1", this.#schema]]), removals, [], { accessOf })));
   }
 
   status(name: string): string | undefined {
@@ -236,7 +236,7 @@ export class ResourceLab {
     return request.kind === "ok" ? put(request.value, present) : request;
   }
 
-  #accept({ body, warnings = [], explanations }: Proposal): void {
+  accept({ body, warnings = [], explanations }: Proposal): void {
     this.#state = acceptBody(this.#state, body);
     this.warnings = warnings.map(({ message }) => message.replace("on r1: ", ""));
     this.warnedFields = warnings.map(({ places }) => formatPlace(places[1] ?? places[0]!));

@@ -72,6 +72,7 @@ export interface PlannedPut extends Pick<SubmissionDocument, "directories"> {
   readonly commit: PutCommit | undefined;
   /** It compiles stored services with the present inventory and definitions, as a source sync does. */
   readonly isRefresh: boolean;
+  readonly isPortEdit: boolean;
 }
 
 /** Undefined if the plan is no put, or was pruned. */
@@ -83,5 +84,5 @@ export async function plannedPut(store: GraphStore, plan: PlanRecord | undefined
   const stored = await unlessPruned(storedSubmission(store, document));
   if (stored === undefined) return undefined;
   const isRefresh = stored.refresh !== undefined && stored.upgrade === undefined;
-  return { document, directories: stored.directories, commit, isRefresh };
+  return { document, directories: stored.directories, commit, isRefresh, isPortEdit: stored.portEdit !== undefined };
 }
