@@ -10,9 +10,10 @@ import { parseInstancePath } from "../../model/paths/parse-path.ts";
 import type { Steps } from "../../model/steps.ts";
 import type { UnmanagedNode } from "../../model/unmanaged.ts";
 import { displayValue } from "../../model/value.ts";
-import type { DeviceProfile } from "../../plan/device/device-profile.ts";
+import { type DeviceProfile, isSecretLeaf } from "../../plan/device/device-profile.ts";
 import { type FileReading, isCliText, readDataOrGoal } from "../../plan/device/read-data-file.ts";
 import { withoutVolatile } from "../../plan/device/without-nodes.ts";
+import { schemaAlong } from "../../plan/schema-along.ts";
 import { type YieldBase, bareYield, inListedOrder, memberYields } from "../compile/node-yields.ts";
 import { ruleProblem } from "../compile/rule-problem.ts";
 import type { CompileTarget, Yield } from "../compile/yield.ts";
@@ -146,8 +147,10 @@ function loadableItems(
 }
 
 function unloadable({ path, reason, message }: UnmanagedNode, { writer }: YieldBase, target: EditTarget): Diagnostic {
-  if (reason !== "deactivated")
-    return ruleProblem("rule-not-writable", `${path} is unmanaged: ${message}`, writer, "a file without this node");
+  const unmanaged = `${path} is unmanaged: ${message}`;
+  if (reason === "secret-key")
+    return { ...ruleProblem("rule-not-writable", unmanaged, writer), remedy: secretKeyAdvice(path, target) };
+  if (reason !== "deactivated") return ruleProblem("rule-not-writable", unmanaged, writer, "a file without this node");
   const parsed = parseInstancePath(target.schema, path);
   const isDesired = [...target.desired.items.keys()].some((each) => isInSubtree(each, path));
   const state = isDesired ? "It stays active in" : "It is not in";
@@ -156,6 +159,17 @@ function unloadable({ path, reason, message }: UnmanagedNode, { writer }: YieldB
     ? deactivateAdvice(parsed.kind === "ok" ? parsed.value.schema : undefined)
     : "remove the node from the file, or load it as active";
   return { ...ruleProblem("rule-not-writable", text, writer), remedy };
+}
+
+function secretKeyAdvice(list: string, { schema, profile }: EditTarget): string {
+  const parsed = parseInstancePath(schema, list);
+  const node = parsed.kind === "ok" ? schemaAlong(schema, parsed.value.path).at(-1) : undefined;
+  const key = node?.kind === "list" ? node.keys.find((each) => isSecretLeaf(profile, each)) : undefined;
+  const leaf = key === undefined ? "LIST/KEY" : `${node?.name ?? ""}/${key.name}`;
+  return (
+    "change this list on the device. Or let Tenure store it in clear text: " +
+    `add { leaf: ${leaf}, returned: clear } to the secrets of the device's profile, and run tenure import`
+  );
 }
 
 export function itemYield(item: Item, base: YieldBase, target: EditTarget): Yield {
