@@ -5,6 +5,7 @@
  */
 import { isSelector } from "../../../model/device-selector.ts";
 import { compareNatural } from "../../../model/natural-order.ts";
+import { slug } from "../../discovery/file-places.ts";
 import type { InstanceDocument } from "../../documents/document-types.ts";
 import type { NewDocument } from "../changes/document-change.ts";
 import type { Directory } from "./directory.ts";
@@ -25,10 +26,17 @@ export function placeDocument(directory: Directory, added: Placed, tenants: Read
   const best = scored.reduce((most, { score }) => Math.max(most, score), 0);
   const siblings = scored.flatMap(({ each, score }) => (score === best && best > 0 ? each : []));
   const isOfKind = siblings[0]?.definition.name === added.kind;
-  const earlier = isOfKind ? siblings.filter(({ name }) => compareNatural(name, added.name) < 0) : [];
-  const sibling = earlier.sort((a, b) => compareNatural(a.name, b.name)).at(-1) ?? siblings.at(-1);
+  const compare = (a: string, b: string): number => compareNatural(objectName(a, added), objectName(b, added));
+  const earlier = isOfKind ? siblings.filter(({ name }) => compare(name, added.name) < 0) : [];
+  const sibling = earlier.sort((a, b) => compare(a.name, b.name)).at(-1) ?? siblings.at(-1);
   if (sibling === undefined) directory.addTo(discoveryRoot(directory) + added.path, added.name, added.text);
   else directory.addAfter(sibling, added.name, added.text);
+}
+
+/** Without the device at its end, which would sort `port-1-1-sw1` before `port-1-sw1`. */
+function objectName(service: string, { targets: [device = ""] }: Placed): string {
+  const end = `-${slug(device)}`;
+  return service.endsWith(end) ? service.slice(0, -end.length) : service;
 }
 
 /** 0 if the document is no sibling. */

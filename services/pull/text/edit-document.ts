@@ -65,6 +65,16 @@ interface Collection {
   readonly wanted: readonly Wanted[];
 }
 
+/** How many levels of maps lie above the settings. Each setting starts a line, as in a discovered document. */
+const SECTION_LEVELS = new Map([
+  ["native", 1],
+  ["notation", 2],
+]);
+
+const LONG_LINE = 160;
+/** A line that a small edit makes a little longer stays one line, so that the difference is one line. */
+const LEAST_GROWTH = 60;
+
 /** Undefined if no edit gives exactly `next`, as when an alias shares the changed value. */
 export function editDocument(text: string, next: DataMap, isJson = false): string | undefined {
   const data = readData(text);
@@ -154,8 +164,10 @@ function editedMember(source: Source, { value, written }: Wanted, end: number, d
 /** Each member takes along the comment lines above it. Those of a deleted member stay, above the next one. */
 function editBlock(source: Source, { written, wanted }: Collection, depth: number): Splice {
   const { text, newline } = source;
-  const start = written[0]?.start ?? 0;
-  const lineBreak = newline + " ".repeat(columnOf(text, start));
+  const first = written[0]?.start ?? 0;
+  // The comments at the top are about the whole document.
+  const start = depth === 0 ? first : commentsStart(text, first);
+  const lineBreak = newline + " ".repeat(columnOf(text, first));
   const staying = new Set(wanted.map((each) => each.written?.start));
   const leads = new Map<number | undefined, string>();
   let orphaned = "";
@@ -168,16 +180,45 @@ function editBlock(source: Source, { written, wanted }: Collection, depth: numbe
   }
   const members = wanted.map((each) => {
     const edited = editedMember(source, each, lineEnd(text, each.written?.end ?? 0), depth);
-    return (leads.get(each.written?.start) ?? lineBreak) + (edited ?? rewritten(source, each, lineBreak, depth));
+    const isKept = edited !== undefined && !outgrowsLine(edited, each);
+    return (
+      (leads.get(each.written?.start) ?? lineBreak) + (isKept ? edited : rewritten(source, each, lineBreak, depth))
+    );
   });
-  return { start, end, text: members.join("").trimStart() + orphaned };
+  const joined = members.join("");
+  return { start, end, text: (start === first ? joined.trimStart() : joined) + orphaned };
+}
+
+/** The line break before the comment lines directly above a member. Without any, the member's own offset. */
+function commentsStart(text: string, offset: number): number {
+  const lines = text.slice(0, offset).split(/(?=\r\n|(?<!\r)\n)/u);
+  if (lines.pop()?.trim() !== "") return offset;
+  const comments = lines.splice(lines.map((line) => line.trimStart().startsWith("#")).lastIndexOf(false) + 1);
+  return comments.length === 0 ? offset : lines.join("").length;
+}
+
+/** A collection that the edit makes too long for its line becomes a block. */
+function outgrowsLine(edited: string, { value, written }: Wanted): boolean {
+  if (written === undefined || !(isMap(value) || isList(value)) || edited.includes("\n")) return false;
+  return edited.length > LONG_LINE && flowText(value).length - flowText(written.value).length > LEAST_GROWTH;
 }
 
 /** A member of a block. It keeps the comment at the end of its line. */
 function rewritten({ text }: Source, { key, value, written }: Wanted, lineBreak: string, depth: number): string {
   const [first = "", ...rest] =
-    key === undefined ? blockLines([withBlocks(value)], depth) : memberLines(key, withBlocks(value), depth);
+    key === undefined ? blockLines([withBlocks(value)], depth) : fieldLines(key, withBlocks(value), depth);
   return [first + restOfLine(text, written), ...rest].join(lineBreak).replace(/ +(?=\r?\n)/gu, "");
+}
+
+function fieldLines(key: string, value: Data, depth: number): readonly string[] {
+  return depth === 0 ? sectionLines(key, value, SECTION_LEVELS.get(key) ?? 0) : memberLines(key, value, depth);
+}
+
+function sectionLines(key: string, value: Data, levels: number): readonly string[] {
+  const [label = "", ...others] = memberLines(key, value, 0);
+  if (levels === 0 || !isMap(value)) return [label, ...others];
+  const lines = Object.entries(value).flatMap(([name, each]) => sectionLines(name, each, levels - 1));
+  return [label, ...lines.map((line) => `  ${line}`)];
 }
 
 /** Each member keeps the separator after it, which may hold its comment. */

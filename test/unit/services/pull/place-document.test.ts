@@ -17,3 +17,13 @@ test.each([
   placeDocument(directory, { ...added, path: `tenants/${tenant}.yaml` }, new Map([["vlan-10", "red"]]));
   expect(directory.changes().map(({ path }) => path)).toEqual([expected]);
 });
+
+test("a breakout port follows its connector, although the device ends each name", () => {
+  const port = (id: string): string =>
+    `kind: Interface\nname: port-${id}-sw1\ntargets: [sw1]\nspec: { name: p${id} }\n`;
+  const files = [{ name: "sw1.yaml", text: ["2", "2-1", "3", "4"].map(port).join("---\n") }];
+  const directory = new Directory({ files, documents: valueOf(readSubmission(files)), otherPaths: [] });
+  const added = { name: "port-3-1-sw1", kind: "Interface", targets: ["sw1"], text: port("3-1") };
+  placeDocument(directory, { ...added, path: "sw1.yaml", tenant: undefined }, new Map());
+  expect(directory.changes()[0]?.text).toBe(["2", "2-1", "3", "3-1", "4"].map(port).join("---\n"));
+});
