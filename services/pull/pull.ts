@@ -4,6 +4,7 @@
  */
 import { compareText } from "../../model/compare-text.ts";
 import type { Proposed } from "./changes/document-change.ts";
+import { joinCopies } from "./changes/join-copies.ts";
 import { type DeviceRest, proposeChanges } from "./changes/propose-changes.ts";
 import { verifyChanges } from "./changes/verify-changes.ts";
 import { dataKey, withMembers } from "./data/document-data.ts";
@@ -28,7 +29,8 @@ export async function pull(files: PullFiles, sources: PullSources): Promise<Pull
   const earlier = before && (await proposeChanges(before, sources, taken));
   const known = new Set(earlier?.proposed.map(proposalKey));
   const proposed = proposals.proposed.filter((each) => !known.has(proposalKey(each)));
-  const verified = await verifyChanges(proposed, sources);
+  const directory = new Directory(files);
+  const verified = await joinCopies(await verifyChanges(proposed, sources), directory, sources);
 
   const differences = new Map<string, Difference>();
   for (const change of verified.changes) {
@@ -39,7 +41,6 @@ export async function pull(files: PullFiles, sources: PullSources): Promise<Pull
     const { change } = differences.get(documentId(newer)) ?? {};
     if (change !== undefined || before === undefined) differences.set(documentId(newer), { ...newer, newer, change });
   }
-  const directory = new Directory(files);
   const editor = new FileEditor(directory, sources, proposals.tenants);
   for (const difference of differences.values()) {
     await sources.breathe();

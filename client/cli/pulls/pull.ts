@@ -62,8 +62,7 @@ export async function loadInto(
         message,
         places: [],
       })),
-      remedy:
-        "edit the files yourself, or load without --into and then run tenure pull. A new secret needs a secretRef",
+      remedy: "edit the files yourself, or load without --into and then run tenure pull",
     });
   if (report.isWritten) await writeFiles(directory, body, pulled.files);
   session.result(report, () => [...fileLines(report), loadSummary(report)]);

@@ -64,6 +64,15 @@ export async function sameOutputTest(
     (await onDevice(document))?.text === present.text && (created === undefined || (await anew(document)) === created);
 }
 
+/** The nodes that the document owns on the device. Undefined if it is refused or waits. */
+export async function ownedBy(
+  document: DataMap,
+  target: DiscoveryTarget,
+  options: ProofOptions,
+): Promise<ReadonlySet<string> | undefined> {
+  return (await outputOf(withSecrets(document), target, options))?.owned;
+}
+
 interface Output {
   /** Equal for documents that state the same nodes. Secrets count as equal. */
   readonly text: string;

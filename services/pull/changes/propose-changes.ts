@@ -23,6 +23,7 @@ import {
 } from "../data/document-data.ts";
 import type { Goal, PullDevice, PullNote, PullSources } from "../pull-sources.ts";
 import type { Outcome, Proposed } from "./document-change.ts";
+import { withLoadedValues } from "./loaded-values.ts";
 import { type DeviceReading, type Discovered, type ReadingSources, type Wording, readDevice } from "./read-device.ts";
 import { combined } from "./split-targets.ts";
 
@@ -84,7 +85,10 @@ class Proposer {
       await this.#sources.breathe();
       const target = await this.#goal.targetOf(id);
       const reading = target && (await readDevice(target, byDevice.get(id) ?? [], this.#sources));
-      if (target !== undefined && reading !== undefined) await this.#collect(id, target.device, reading);
+      if (target === undefined || reading === undefined) continue;
+      const before = await this.#sources.before?.targetOf(id);
+      const wordings = before && (await withLoadedValues(reading.wordings, { before, after: target }, this.#sources));
+      await this.#collect(id, target.device, { ...reading, wordings: wordings ?? reading.wordings });
     }
     const proposed: Proposed[] = [];
     for (const service of this.#goal.services) proposed.push(...(await this.#changeOf(service)));
@@ -143,7 +147,7 @@ class Proposer {
     const known = [...new Set([...withObject, ...byDevice.keys()])].flatMap((id) => this.#devices.get(id) ?? []);
     const devices = sortNaturally(known, ({ name }) => name);
     const overridden = new Set(overridesOf(service).map(({ device }) => device));
-    return [0, 1, 2].map((rank) => {
+    return [0, 1, 2, 3].map((rank) => {
       const all = devices.map((device) => {
         const wordings = byDevice.get(device.id) ?? [stored];
         const isUnchanged = !overridden.has(device.id) && isSameData(wordings[0], stored);

@@ -86,7 +86,7 @@ function excluding(document: DataMap, devices: readonly PullDevice[]): DataMap {
   if (devices.length === 0) return document;
   const condition = textMember(document, "when");
   const earlier = condition === "" ? [] : [/\|\||\?/u.test(condition) ? `(${condition})` : condition];
-  const when = [...earlier, ...devices.map(({ name }) => `device != '${name}'`)].join(" && ");
+  const when = [...earlier, ...devices.map(({ name }) => exclusionOf(name))].join(" && ");
   const keys = interleaved(Object.keys(document), ["targets", "when"]);
   return withMembers({}, { ...Object.fromEntries(keys.map((key) => [key, member(document, key)])), when });
 }
@@ -95,9 +95,27 @@ function copyFor(group: readonly DeviceWording[], taken: ReadonlySet<string>): D
   const wording = group[0]?.wording ?? {};
   const names = group.map(({ device }) => device.name);
   const targets = sortNaturally(names, String);
-  const withEnd = (end: string): string => textMember(wording, "name").slice(0, NAME_LENGTH - end.length) + end;
-  const scope = slug(targets[0] ?? "").slice(0, 30);
-  let name = slug(withEnd(`-${scope}`));
-  for (let number = 2; taken.has(name); number += 1) name = slug(withEnd(`-${scope}-${String(number)}`));
+  const numbered = (number: number): string => copyName(textMember(wording, "name"), targets[0] ?? "", number);
+  let name = numbered(1);
+  for (let number = 2; taken.has(name); number += 1) name = numbered(number);
   return withMembers(wording, { name, targets, when: undefined });
+}
+
+export function copyName(original: string, device: string, number = 1): string {
+  const end = `-${slug(device).slice(0, 30)}${number === 1 ? "" : `-${String(number)}`}`;
+  return slug(original.slice(0, NAME_LENGTH - end.length) + end);
+}
+
+/** Takes back the devices that left the document for a copy. */
+export function rejoined(document: DataMap, devices: readonly PullDevice[]): DataMap {
+  const exclusions = new Set(devices.map(({ name }) => exclusionOf(name)));
+  const clauses = textMember(document, "when").split(" && ");
+  const when = clauses.filter((each) => !exclusions.has(each)).join(" && ");
+  const targets = [member(document, "targets")].flat().filter((each) => typeof each === "string");
+  const joining = devices.flatMap((device) => (targets.some((each) => selects(each, device)) ? [] : device.name));
+  return withTargets(withMembers(document, { when: when === "" ? undefined : when }), [], joining);
+}
+
+function exclusionOf(device: string): string {
+  return `device != '${device}'`;
 }

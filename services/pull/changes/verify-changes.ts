@@ -1,8 +1,10 @@
 /**
  * Puts the changed documents, in memory, and keeps only those with which the put gives exactly the goal. A change that
- * is at fault gets its next outcome. One that has none left is dropped and named.
+ * is at fault gets its next outcome. One that has none left is dropped and named. The goal of a load needs every change,
+ * so there the faults that remain with all of them are named instead.
  */
 import type { Diagnostic } from "../../../model/diagnostic.ts";
+import { pathsAndAncestors } from "../../../model/path.ts";
 import {
   type DesiredDevice,
   type DeviceId,
@@ -30,6 +32,8 @@ export interface Verified {
 interface Fault {
   /** Empty if no change can be blamed. */
   readonly services: readonly string[];
+  /** The fault names none of them, so they may be innocent. */
+  readonly isGuess?: boolean;
   readonly subject: string;
   readonly message: string;
 }
@@ -50,6 +54,9 @@ const EFFECTS: Readonly<Record<ChangedNode["op"], string>> = {
 export async function verifyChanges(proposed: readonly Proposed[], sources: PullSources): Promise<Verified> {
   const ranks = new Map(proposed.map(({ service }) => [service, 0]));
   const firstFaults = new Map<string, string>();
+  const counts = new Map(proposed.map(({ service, outcomes }) => [service, outcomes.length]));
+  const mayMoveOn = (service: string): boolean =>
+    sources.before === undefined || (ranks.get(service) ?? 0) + 1 < (counts.get(service) ?? 0);
   for (;;) {
     const current = proposed.flatMap(({ outcomes, ...each }): DocumentChange | [] => {
       const outcome = outcomes[ranks.get(each.service) ?? 0];
@@ -62,9 +69,17 @@ export async function verifyChanges(proposed: readonly Proposed[], sources: Pull
     }
     for (const { services, message } of trial.faults)
       for (const service of services) firstFaults.set(service, firstFaults.get(service) ?? message);
-    for (const service of new Set(trial.faults.flatMap(({ services }) => services)))
-      ranks.set(service, (ranks.get(service) ?? 0) + 1);
+    const blamed = new Set(trial.faults.flatMap(({ services }) => services).filter(mayMoveOn));
+    if (blamed.size === 0) return { changes: [], notes: refusalNotes(trial, sources) };
+    for (const service of blamed) ranks.set(service, (ranks.get(service) ?? 0) + 1);
   }
+}
+
+function refusalNotes(trial: Trial, sources: PullSources): readonly PullNote[] {
+  const isTraced = ({ services, isGuess }: Fault): boolean => services.length > 0 && isGuess !== true;
+  const traced = trial.faults.filter(isTraced);
+  const causes = new Map(traced.flatMap(({ services, message }) => services.map((name) => [name, message] as const)));
+  return notesOf({ ...trial, faults: trial.faults.filter((each) => !isTraced(each)) }, causes, sources);
 }
 
 function documentsOf({ document, splits }: DocumentChange): readonly DataMap[] {
@@ -101,7 +116,7 @@ function refusalFaults(
     return { services: named, subject: "the put", message: `the put would be refused: ${message}` };
   });
   if (faults.some(({ services }) => services.length > 0)) return faults;
-  return faults.map((each) => ({ ...each, services: changes.map(({ service }) => service) }));
+  return faults.map((each) => ({ ...each, services: changes.map(({ service }) => service), isGuess: true }));
 }
 
 function servicesAfter(
@@ -129,13 +144,21 @@ async function nodeFaults(
     const present = state.devices.get(id) ?? (await before?.targetOf(id))?.desired;
     if (target === undefined || present === undefined) continue;
     const links = [...present.links, ...(writes.get(id)?.putLinks ?? [])].filter(({ service }) => owners.has(service));
+    const secrets = before === undefined ? undefined : secretHolders(target.desired);
     for (const { op, path } of differences(target, present, writes.get(id))) {
       const services = nearestServices(links, path).flatMap((name) => owners.get(name) ?? []);
-      const message = `after a put, ${target.device} ${EFFECTS[op]} ${shownPath(path)}`;
-      faults.push({ services: [...new Set(services)], subject: target.device, message });
+      const advice = secrets?.has(path) === true ? ". A new secret needs a secretRef in its document" : "";
+      const message = `after a put, ${target.device} ${EFFECTS[op]} ${shownPath(path)}${advice}`;
+      faults.push({ services: [...new Set(services)], isGuess: true, subject: target.device, message });
     }
   }
   return faults;
+}
+
+/** The secrets, and the nodes above them. */
+function secretHolders({ items }: DesiredDevice): ReadonlySet<string> {
+  const secrets = [...items].filter(([, { item }]) => item.kind === "leaf" && item.value.kind === "sealed");
+  return pathsAndAncestors(secrets.map(([path]) => path));
 }
 
 /** The changes from the goal to what the put leaves. */

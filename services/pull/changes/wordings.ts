@@ -25,7 +25,10 @@ const CONVENTIONS = ["layout", "notation"];
 /** Two compilations each. Beyond that, the rest of a document without expressions gets the discovered wording. */
 const MAX_TRIALS = 100;
 
-/** The best first. Only a put can tell whether the secrets of the document are still those of the device. */
+/**
+ * The best first. Only a put can tell whether the secrets of the document are still those of the device, and whether
+ * its `exclusive` would delete a value that it cannot state.
+ */
 export async function wordingsOf(
   stored: DataMap,
   discovered: DataMap,
@@ -42,7 +45,7 @@ export async function wordingsOf(
   });
   const best = withMembers(closest, Object.fromEntries(conventions.map((key) => [key, member(wanted, key)])));
   const plain = withMembers(wanted, { exclusive: member(discovered, "exclusive") });
-  return [best, withSecrets(best) as DataMap, plain];
+  return [best, withSecrets(best) as DataMap, wanted, plain];
 }
 
 /** Undefined if the trials do not suffice to keep the expressions. */
@@ -77,18 +80,24 @@ function withDiscovered(stored: DataMap, discovered: DataMap, family: string): D
     const all = withMembers(others, { [family]: member(member(discovered, key), family) });
     return [key, Object.keys(all).length === 0 ? undefined : all] as const;
   });
-  const hasLists = member(discovered, "exclusive") !== undefined;
   const result = withMembers(stored, {
     kind: member(discovered, "kind"),
-    exclusive: hasLists && isSameKind ? exclusiveOf(stored, discovered) : member(discovered, "exclusive"),
+    exclusive: isSameKind ? exclusiveOf(stored, discovered) : member(discovered, "exclusive"),
     spec: member(discovered, "spec"),
     ...Object.fromEntries(sections),
   });
-  const keys = interleaved(Object.keys(stored), Object.keys(discovered));
+  const keys = interleaved(Object.keys(stored), keysAfterHead(stored, discovered));
   return withMembers(
     {},
     Object.fromEntries([...keys, ...Object.keys(result)].map((key) => [key, member(result, key)])),
   );
+}
+
+/** A discovered document has no name and no targets yet. Its other members follow those. */
+function keysAfterHead(stored: DataMap, discovered: DataMap): readonly string[] {
+  const written = Object.keys(stored);
+  const head = written.slice(0, written.indexOf("spec")).filter((key) => member(discovered, key) === undefined);
+  return [...new Set(["kind", ...head, ...Object.keys(discovered)])];
 }
 
 /** Whether others may add items is the author's decision. Discovery makes it only for a document that had no list. */

@@ -1,11 +1,12 @@
 /** The pull on a lab, whose services were all put from the files `applied`. */
 import { StoredDocuments } from "../../../services/discovery/stored-documents.ts";
 import { surveyValues } from "../../../services/discovery/survey.ts";
+import type { DiscoveryTarget } from "../../../services/discovery/trials.ts";
 import { readSubmission } from "../../../services/documents/documents.ts";
 import { Inventory } from "../../../services/inputs/inventory.ts";
 import { resourceYaml } from "../../../services/inputs/stored-text.ts";
 import { withChanges } from "../../../services/pull/files/document-edits.ts";
-import { type NamedText, type PullSources, documentId } from "../../../services/pull/pull-sources.ts";
+import { type Goal, type NamedText, type PullSources, documentId } from "../../../services/pull/pull-sources.ts";
 import { type Pulled, pull } from "../../../services/pull/pull.ts";
 import { type OriginRevisions, unpulledValues } from "../../../services/pull/unpulled-values.ts";
 import { presentInMemory } from "../../../services/put/memory/present-in-memory.ts";
@@ -16,17 +17,20 @@ import { valueOf } from "../results.ts";
 
 export type Files = readonly NamedText[];
 
-export async function pullInMemory(lab: ResourceLab, files: Files, applied: Files): Promise<Pulled & { after: Files }> {
+/** With `loaded`, the lab after a load, it is the pull of `load --into`. */
+export async function pullInMemory(
+  lab: ResourceLab,
+  files: Files,
+  applied: Files,
+  loaded?: ResourceLab,
+): Promise<Pulled & { after: Files }> {
   const services = [...lab.state.services.values()];
-  const targets = new Map(lab.devices.map((name) => [name, lab.fork(name).targetWithServices]));
+  const targets = targetsOf(lab);
   const inventory = lab.devices.map((name) => ({ id: name, name }));
   const present = presentInMemory(lab.state, [...targets.values()]);
   const sources: PullSources = {
-    goal: {
-      services,
-      targetOf: (id) => Promise.resolve(targets.get(id)),
-      searchEdits: () => Promise.resolve(undefined),
-    },
+    goal: goalOf(loaded ?? lab, loaded === undefined ? targets : targetsOf(loaded)),
+    before: loaded && goalOf(lab, targets),
     inventory,
     devices: lab.devices,
     taken: services.map(({ name }) => name),
@@ -44,6 +48,18 @@ export async function pullInMemory(lab: ResourceLab, files: Files, applied: File
   };
   const pulled = await pull({ files, documents: valueOf(readSubmission(files)), otherPaths: [] }, sources);
   return { ...pulled, after: withChanges(files, pulled.files) };
+}
+
+function targetsOf(lab: ResourceLab): ReadonlyMap<string, DiscoveryTarget> {
+  return new Map(lab.devices.map((name) => [name, lab.fork(name).targetWithServices]));
+}
+
+function goalOf({ state }: ResourceLab, targets: ReadonlyMap<string, DiscoveryTarget>): Goal {
+  return {
+    services: [...state.services.values()],
+    targetOf: (id) => Promise.resolve(targets.get(id)),
+    searchEdits: () => Promise.resolve(undefined),
+  };
 }
 
 /** The paths that `tenure status` counts as not pulled, on all devices. */
