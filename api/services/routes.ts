@@ -19,6 +19,7 @@ import { withKnownKind } from "../http/newer-kinds.ts";
 import { route } from "../http/route.ts";
 import { callerOf } from "../identity/caller.ts";
 import { withoutLiterals } from "../../server/intent/services/hidden-literals.ts";
+import { putOrigins } from "../../server/delivery/commits/put-origins.ts";
 import { readsLiterals } from "../../server/delivery/scopes/literal-access.ts";
 
 export function addServiceRoutes(app: FastifyInstance, context: RequestContext): void {
@@ -29,7 +30,7 @@ export function addServiceRoutes(app: FastifyInstance, context: RequestContext):
       context,
       params.service,
       { ...query, mayExport: await readsLiterals(store, callerOf(request)) },
-      (service) => fileEdits(context, service),
+      { editsOf: (service) => fileEdits(context, service), origins: () => putOrigins(store) },
     ),
   );
   route(app, "GET /v1/services/:service/graph", async ({ params, query }) =>

@@ -76,6 +76,8 @@ export interface LastPull {
   readonly directory: string;
   /** The digest of the document with its edits. */
   readonly edits: string;
+  /** Absent if the pull left a difference. `origin` is the one that it found, also if the request named none. */
+  readonly complete?: { readonly origin: string; readonly revision: number; readonly hasDeletion: boolean } | undefined;
 }
 
 interface FilesTable {

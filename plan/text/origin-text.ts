@@ -9,6 +9,7 @@ interface OriginStatus
   readonly state: string;
   readonly applied?: { readonly notMerged?: true | undefined } | undefined;
   readonly notPulled?: { readonly values: number } | undefined;
+  readonly pulled?: object | undefined;
 }
 
 interface ChangedService {
@@ -23,13 +24,14 @@ export function originStateText({
   changedServices,
   changedDefinitions,
   notPulled,
+  pulled,
   unknown,
 }: OriginStatus): string {
   const parts = [
     unapplied.length > 0 && `${counted(unapplied.length, "commit")} not applied`,
     changedServices.length > 0 && `${counted(changedServices.length, "service")} changed from elsewhere`,
     changedDefinitions.length > 0 && `${counted(changedDefinitions.length, "definition")} changed from elsewhere`,
-    notPulled && `${counted(notPulled.values, "value")} not pulled`,
+    notPulled && `${counted(notPulled.values, "value")} ${pulled === undefined ? "not pulled" : "not put"}`,
     applied?.notMerged && "applied, not merged",
   ].filter(Boolean);
   if (parts.length === 0) return state.replaceAll("-", " ");
@@ -65,12 +67,24 @@ export function pullCommands(origins: readonly string[]): string {
   return origins.length === 0 ? ANY_DIRECTORY : [...new Set(origins.map(pullCommand))].join("; ");
 }
 
-/** An origin is an absolute path, or REPOSITORY/DIRECTORY. For the latter, the command is for the root of a checkout. */
 export function pullCommand(origin: string): string {
+  return `tenure pull ${directoryWord(origin)}`;
+}
+
+/** The next step for files that a pull has edited. */
+export function putAdvice(origin: string, hasDeletion: boolean, directory = directoryWord(origin)): string {
+  const options = [origin.startsWith("/") ? [] : `--origin ${pathWord(origin)}`, hasDeletion ? "--prune" : []].flat();
+  return `Open a pull request, or run: ${["tenure service put", directory, ...options].join(" ")}`;
+}
+
+/** An origin is an absolute path, or REPOSITORY/DIRECTORY. For the latter, the path is from the root of a checkout. */
+function directoryWord(origin: string): string {
   const directory = origin.startsWith("/") ? origin : origin.split("/").slice(1).join("/");
-  if (directory === "") return ANY_DIRECTORY;
-  const path = directory.replace(/^-/u, "./-");
-  return `tenure pull ${/^[\w./-]+$/u.test(path) ? path : shellWord(path)}`;
+  return directory === "" ? "DIR" : pathWord(directory.replace(/^-/u, "./-"));
+}
+
+function pathWord(path: string): string {
+  return /^[\w./-]+$/u.test(path) ? path : shellWord(path);
 }
 
 export const NO_FORGE = "It belongs to no configured repository, so only commits that were put are known.";

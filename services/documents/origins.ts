@@ -25,6 +25,11 @@ export function isSubmitted(
   );
 }
 
+/** Of these origins, the one whose directory has the service's file. */
+export function originOfService({ details }: ServiceState, origins: readonly string[]): string | undefined {
+  return origins.find((origin) => isSubmitted({ directories: [origin] }, details?.origin));
+}
+
 export function prunedInstances(
   submission: SubmittedFiles,
   submitted: readonly { readonly name: string }[],

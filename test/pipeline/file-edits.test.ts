@@ -26,7 +26,7 @@ async function withService(properties: object, rules: object[], parameters: obje
   return site;
 }
 
-test("case 360: the accept plan and the service show the field of a resource, and that edit sends nothing", async () => {
+test("case 360: the accept plan and the service advise a pull, and the edit of the field sends nothing", async () => {
   const site = await overrideSite();
   const initialConfigXml =
     '<interfaces xmlns="urn:test:openconfig-interfaces"><interface><name>eth0</name><config><name>eth0</name></config></interface></interfaces>';
@@ -46,10 +46,12 @@ kind: BGPPeer\nname: acme\ntargets: [r1]\nspec:\n  address: 10.0.0.2\n  peerAs: 
     <neighbor-address>10.0.0.2</neighbor-address><config><enabled>false</enabled></config>
     </neighbor></neighbors></bgp></protocol></protocols></network-instance></network-instances>`);
 
-  const advice = "edit net/acme.yaml: set spec.enabled: false\n";
-  expect(await site.tenure("plan", "create", "--device", "r1", "--direction", "accept")).toContain(advice);
+  const plan = await site.tenure("plan", "create", "--device", "r1", "--direction", "accept");
+  expect(plan).toContain("run: tenure pull DIR\n");
+  expect(plan).not.toContain("agree");
   await site.applyOpen();
-  expect(await site.tenure("service", "show", "acme")).toContain(advice);
+  expect(await site.tenure("service", "show", "acme")).toContain("To keep the present values: tenure pull DIR\n");
+  expect(await edits(site, "acme")).toEqual({ edits: [{ field: "spec.enabled", value: "false" }], remaining: 0 });
 
   await site.write("net/acme.yaml", (await readFile(file, "utf8")).replace("enabled: true", "enabled: false"));
   await put();

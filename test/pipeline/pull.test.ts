@@ -158,6 +158,12 @@ test("an origin without a commit is behind after a load, until it is pulled and 
   await net.put("--origin", "net/m");
   expect(await originOf("m"), "after an unrelated put").toMatchObject(behind);
   await net.pull();
+  expect(await cli.ok("status")).toMatch(
+    /origin net\/m: 1 value not put\n.*\n {2}pulled, but not put\. .* tenure service put m --origin net\/m\n/u,
+  );
+  await cli.apply("load m1 @", "snmp-server location lab\n");
+  expect(await cli.ok("status"), "after a later change").toContain("not pulled from m1 (tenure pull m)");
+  await net.pull();
   await net.expectSettled("m");
   expect(await originOf("m")).toMatchObject({ state: "up-to-date" });
   await net.drift("m1", "vlan 40", "name cctv");
@@ -253,6 +259,11 @@ test("a document keeps its selector and its expressions", async () => {
   const texts = Object.values(net.texts()).join("---\n");
   expect(net.texts()["desk.yaml"]).toMatch(/- net=c\nwhen: "device != 'c2'"\n/u);
   expect(texts.match(/name: \$\{vars\.port\}/gu)).toHaveLength(2);
+  await net.expectSettled("c");
+
+  await net.drift("c2", `interface ${PORT}`, "description desk");
+  await net.pull();
+  expect(net.texts()["desk.yaml"], "after the copy has become equal").not.toMatch(/when:|desk-c2/u);
   await net.expectSettled("c");
 });
 
@@ -374,7 +385,7 @@ test("a load can be reverted after it was pulled and put, and a device returns t
   await net.pull();
   await net.expectSettled("y");
   const all = Object.values(net.texts()).join("");
-  expect(all).not.toMatch(/lab-y|other-y/u);
+  expect(all).not.toMatch(/lab-y|other-y|vlan-10\S*-y1/u);
   expect(all.match(/cameras-y/gu)).toEqual(
     Object.values(before)
       .join("")
@@ -454,6 +465,7 @@ test("no secret reaches a file", async () => {
   const refused = await net.diffOf(1, "load", "h1", file, "--into", net.path);
   expect(refused.lines).toEqual([]);
   expect(refused.output).toContain("cannot state this change");
+  expect(refused.output).toContain("give a reference such as env:NAME");
   expect(refused.output).not.toContain("c0mmunity-text");
   await net.drift("h1", "snmp-server community c0mmunity-text ro");
   const pulled = (await net.pull()).lines.join("\n");

@@ -4,6 +4,7 @@ import type { PulledFiles } from "../../../contract/api/pulls/routes.ts";
 import { grouped } from "../../../model/grouped.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
 import type { TextLine } from "../../../plan/review/review-text.ts";
+import { putAdvice } from "../../../plan/text/origin-text.ts";
 import { counted, namesText } from "../../../plan/text/value-text.ts";
 import { isLacking, lackingValues } from "../../../services/discovery/lacking-values.ts";
 import { withoutModules } from "../../../services/discovery/omitted-comment.ts";
@@ -67,6 +68,5 @@ function summary(report: PullReport): string {
 
 export function nextStep({ directory, origin, files }: PullReport): string {
   const hasDeletion = files.some(({ documents }) => documents.some(({ change }) => change === "deleted"));
-  const options = [origin.startsWith("/") ? [] : `--origin ${origin}`, hasDeletion ? "--prune" : []].flat();
-  return `Open a pull request, or run: ${["tenure service put", directory, ...options].join(" ")}`;
+  return putAdvice(origin, hasDeletion, directory);
 }

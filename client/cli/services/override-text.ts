@@ -1,7 +1,7 @@
 /** Terminal text of unmet requirements and overrides. */
 import type { OverrideView, ServiceDetail } from "../../../contract/api/services/views.ts";
 import { grouped } from "../../../model/grouped.ts";
-import { fileEditsText, repairText } from "../../../plan/text/override-text.ts";
+import { keepLines, repairText } from "../../../plan/text/override-text.ts";
 import { revisionText } from "../../../plan/text/revision-text.ts";
 import { type Inconsistency, MANUAL_EDIT } from "../../../services/desired-state.ts";
 import { overridesOf } from "../../../services/overrides/overrides.ts";
@@ -9,7 +9,7 @@ import { requirementText } from "../../../services/ownership/draft/list-order.ts
 import { valueText } from "../output/value-text.ts";
 
 export function unmetLines(detail: ServiceDetail): readonly string[] {
-  const { status, overrides = [], fileEdits } = detail;
+  const { status, overrides = [] } = detail;
   const overridden = new Set(overridesOf(detail));
   const others = status.kind === "consistent" ? [] : status.because.filter((each) => !overridden.has(each));
   return [
@@ -17,7 +17,7 @@ export function unmetLines(detail: ServiceDetail): readonly string[] {
     ...overrideLines(overrides, ({ reason, by }) =>
       by === undefined ? reason : `${reason} by ${by === MANUAL_EDIT ? "a" : "service"} ${by}`,
     ),
-    ...(fileEdits ? [`  To keep the present values, edit ${fileEditsText(detail.file, fileEdits)}`] : []),
+    ...keepLines(detail).map((line) => `  ${line}`),
     ...(detail.repairable === true ? [`  ${repairText(detail.name)}`] : []),
   ];
 }

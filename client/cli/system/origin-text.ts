@@ -1,4 +1,10 @@
-import { NO_FORGE, changedServiceText, originStateText, pullCommand } from "../../../plan/text/origin-text.ts";
+import {
+  NO_FORGE,
+  changedServiceText,
+  originStateText,
+  pullCommand,
+  putAdvice,
+} from "../../../plan/text/origin-text.ts";
 import type { OriginShare, OriginStatus, UnappliedCommit } from "../../../contract/api/system/origins.ts";
 import { type CommitLink, shortCommit } from "../../../contract/commit.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
@@ -9,13 +15,13 @@ import { timeText } from "../output/value-text.ts";
 const SHOWN = 20;
 
 export function originText(status: OriginStatus): string {
-  const { origin, unapplied, changedServices, changedDefinitions, notPulled, branch, unknown } = status;
+  const { origin, unapplied, changedServices, changedDefinitions, branch, unknown } = status;
   const details = [
     appliedText(status),
     ...abridged(unapplied.map(unappliedText)),
     ...abridged(changedServices.map((each) => `service ${each.name} ${changedServiceText(each)}`)),
     ...abridged(changedDefinitions.map((each) => `definition ${each.name} ${changedServiceText(each)}`)),
-    ...(notPulled === undefined ? [] : [`not pulled from ${deviceRanges(notPulled.devices)} (${pullCommand(origin)})`]),
+    ...pullLines(status),
     ...(status.share === undefined ? [] : [shareText(status.share)]),
     ...unknown.map((reason) => `unknown: ${reason}`),
     ...(branch === undefined ? [NO_FORGE] : []),
@@ -24,6 +30,11 @@ export function originText(status: OriginStatus): string {
       : [`branch ${branch.name} was at ${shortCommit(branch.head ?? "")} on ${timeText(branch.read)}`]),
   ];
   return linesText([`origin ${origin}: ${originStateText(status)}`, ...details.map((line) => `  ${line}`)]);
+}
+
+function pullLines({ origin, notPulled, pulled }: OriginStatus): readonly string[] {
+  if (pulled !== undefined) return [`pulled, but not put. ${putAdvice(origin, pulled.hasDeletion)}`];
+  return notPulled === undefined ? [] : [`not pulled from ${deviceRanges(notPulled.devices)} (${pullCommand(origin)})`];
 }
 
 function appliedText({ applied, lastPut }: OriginStatus): string {

@@ -16,7 +16,7 @@ import { useRole } from "../identity/session.ts";
 import { hideSecrets } from "../../../services/review/parameter-secrets.ts";
 import { ServiceGraph } from "./service-graph.tsx";
 import { remedyCommand } from "../../../services/inputs/outdated-reason.ts";
-import { fileEditsText, repairText } from "../../../plan/text/override-text.ts";
+import { keepLines, repairText } from "../../../plan/text/override-text.ts";
 import { overridesOf } from "../../../services/overrides/overrides.ts";
 import { OverrideTable } from "./overrides.tsx";
 import { Table } from "../../components/table.tsx";
@@ -37,7 +37,7 @@ export function ServiceStatus({ service }: { readonly service: ServiceView }): R
 }
 
 export function Service({ service }: { readonly service: ServiceDetail }): ReactNode {
-  const { name, status, definition, outdated = [], selectors = [], overrides, fileEdits } = service;
+  const { name, status, definition, outdated = [], selectors = [], overrides } = service;
   const overridden = new Set(overrides && overridesOf(service));
   const unmet = status.kind === "consistent" ? [] : status.because.filter((each) => !overridden.has(each));
   // A resource document is its own definition, and has no form. A kind has capitals; the name of a definition has none.
@@ -65,10 +65,7 @@ export function Service({ service }: { readonly service: ServiceDetail }): React
           <Notice
             tone="warn"
             title="How to resolve them"
-            lines={[
-              ...(fileEdits ? [`To keep the present values, edit ${fileEditsText(service.file, fileEdits)}`] : []),
-              ...(service.repairable === true ? [repairText(name)] : []),
-            ]}
+            lines={[...keepLines(service), ...(service.repairable === true ? [repairText(name)] : [])]}
           />
         </Card>
       )}

@@ -1,5 +1,11 @@
 import type { ReactNode } from "react";
-import { NO_FORGE, changedServiceText, originStateText, pullCommand } from "../../../plan/text/origin-text.ts";
+import {
+  NO_FORGE,
+  changedServiceText,
+  originStateText,
+  pullCommand,
+  putAdvice,
+} from "../../../plan/text/origin-text.ts";
 import type { OriginStatus } from "../../../contract/api/system/origins.ts";
 import { shortCommit } from "../../../contract/commit.ts";
 import { visibleText } from "../../../model/visible-text.ts";
@@ -26,11 +32,13 @@ export function OriginCard({ status }: { readonly status: OriginStatus }): React
                 <Commit commit={applied.commit} /> <Text>{applied.commit.pullRequest?.title}</Text>
               </>
             ),
-          "Not pulled": notPulled && (
-            <>
-              <Links to="devices" names={notPulled.devices} most={5} /> <Text>{`(${pullCommand(origin)})`}</Text>
-            </>
-          ),
+          "Pulled, but not put": status.pulled && <Text>{putAdvice(origin, status.pulled.hasDeletion)}</Text>,
+          "Not pulled":
+            notPulled === undefined || status.pulled !== undefined ? undefined : (
+              <>
+                <Links to="devices" names={notPulled.devices} most={5} /> <Text>{`(${pullCommand(origin)})`}</Text>
+              </>
+            ),
           Branch:
             branch === undefined
               ? NO_FORGE

@@ -157,6 +157,7 @@ export const serviceDetail = serviceView
       })
       .optional()
       .describe("The edits that make its document agree with the overrides. Absent if none was found."),
+    pullOrigin: z.string().optional().describe("The origin whose pull writes the overrides into its document."),
     selectors: strings.optional().describe("The selectors among its targets. Absent if they are unknown."),
     pinned: z.boolean().optional().describe("Whether a refresh keeps its version. Absent if that is unknown."),
     inputsRecorded: z.boolean().optional().describe("False if it was put by a release that recorded no inputs."),

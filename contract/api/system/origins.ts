@@ -75,6 +75,10 @@ export const originStatus = z
       .describe(
         "The values that were added outside the files, and that no service states. On a device that the origin mostly leaves out, those since its last put.",
       ),
+    pulled: z
+      .object({ hasDeletion: z.boolean().describe("The put needs `--prune`.") })
+      .optional()
+      .describe("A pull has written the present desired state into files that are not put yet."),
     branch: z
       .object({
         name: z.string(),

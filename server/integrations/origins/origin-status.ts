@@ -58,7 +58,17 @@ export async function assessOrigin(
     ],
   };
   const isProvisional = count.isRunning === true || awaitsFirstReading(known, branch);
-  return { status: { ...facts, state: stateOf(facts) }, isProvisional };
+  const state = stateOf(facts);
+  const pulled = state === "changed" || state === "not-pulled" ? await presentPull(context, origin) : undefined;
+  return { status: { ...facts, pulled, state }, isProvisional };
+}
+
+/** After any later revision, a put of the pulled files might repeat a reverted change. */
+async function presentPull({ store }: CacheContext, origin: string): Promise<OriginStatus["pulled"]> {
+  const revision = await store.currentRevision();
+  const pulls = (store.originFiles.table.pulls ?? []).flatMap(({ complete }) => complete ?? []);
+  const present = pulls.find((each) => each.origin === origin && each.revision === revision);
+  return present && { hasDeletion: present.hasDeletion };
 }
 
 /** A long count, as in a large fleet after a start, continues for the next request. */

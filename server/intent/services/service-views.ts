@@ -11,6 +11,8 @@ import { notFound } from "../../base/request-error.ts";
 import { isSelector } from "../../../model/device-selector.ts";
 import { outdatedServices, writtenTargets } from "./lifecycle/outdated-services.ts";
 import { linkMarks } from "../../../services/exclusive/link-marks.ts";
+import { originOfService } from "../../../services/documents/origins.ts";
+import { isResource } from "../../../services/inputs/stored-text.ts";
 import { fileOf } from "../../../services/instance-details.ts";
 import { isRepairable } from "../../../services/overrides/overrides.ts";
 import { overrideViews } from "./overrides/override-views.ts";
@@ -55,11 +57,17 @@ export async function listServices(context: CacheContext, query: RevisionQuery):
   }));
 }
 
+/** They tell how a service's file can follow its overrides. */
+interface Remedies {
+  readonly editsOf: (service: ServiceState) => Promise<ServiceDetail["fileEdits"]>;
+  readonly origins: () => Promise<readonly string[]>;
+}
+
 export async function getService(
   context: ServerContext,
   name: string,
   query: RevisionQuery & { readonly mayExport?: boolean },
-  editsOf?: (service: ServiceState) => Promise<ServiceDetail["fileEdits"]>,
+  remedies?: Remedies,
 ): Promise<ServiceDetail> {
   const { store } = context;
   const revision = await revisionOf(store, query);
@@ -70,6 +78,8 @@ export async function getService(
   const view = serviceView(service, names, isCurrent);
   const inputs = service.details?.inputs;
   const { overrides } = await overrideViews(store, [service], names);
+  const fileEdits = isCurrent ? await remedies?.editsOf(service) : undefined;
+  const isPullable = isCurrent && overrides.length > 0 && (isResource(service) || fileEdits !== undefined);
   return {
     ...view,
     conditions: isCurrent ? await serviceConditions(store, view) : [],
@@ -81,7 +91,8 @@ export async function getService(
     ...fileOf(service),
     ...(overrides.length > 0 && { overrides }),
     ...(isCurrent && isRepairable(service, links) && { repairable: true }),
-    fileEdits: isCurrent ? await editsOf?.(service) : undefined,
+    fileEdits,
+    pullOrigin: isPullable ? originOfService(service, (await remedies?.origins()) ?? []) : undefined,
     parameters: (await shownParameters(await redactedParameters(context, query.mayExport), service)).parameters,
     allocations: service.details?.allocations ?? [],
     objects: serviceObjects(service, links, names),

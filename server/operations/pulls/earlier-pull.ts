@@ -55,8 +55,17 @@ export async function withoutEarlierPull(
   const pulled = await pull(own);
   const result = withChanges(own, pulled.files);
   const changes = undone.length === 0 ? pulled.files : carried(request, editsBetween(files, result));
-  if (request.isPreview !== true) await rememberEdits(store, place, [...kept, ...editsBetween(own, result)]);
+  const edits = [...kept, ...editsBetween(own, result)];
+  if (request.isPreview !== true) await rememberEdits(store, { ...place, complete: completion(pulled, edits) }, edits);
   return { ...pulled, files: changes };
+}
+
+function completion(
+  { origin, revision, notPulled }: PulledFiles,
+  edits: readonly DocumentEdit[],
+): LastPull["complete"] {
+  const hasDeletion = edits.some(({ to }) => to === undefined);
+  return notPulled.length === 0 ? { origin, revision, hasDeletion } : undefined;
 }
 
 function carried(files: PullFiles, edits: readonly DocumentEdit[]): readonly FileChange[] {
@@ -75,7 +84,11 @@ async function earlierEdits(store: GraphStore, place: Place): Promise<readonly D
 }
 
 /** They replace those of the last pull of that directory. */
-async function rememberEdits(store: GraphStore, place: Place, edits: readonly DocumentEdit[]): Promise<void> {
+async function rememberEdits(
+  store: GraphStore,
+  place: Omit<LastPull, "edits">,
+  edits: readonly DocumentEdit[],
+): Promise<void> {
   const stampOf = await stampFinder(store);
   const stamped = edits.map((each): Remembered => ({ ...each, stamp: stampOf(each.id) }));
   const own = edits.length === 0 ? [] : [{ ...place, edits: await putEncrypted(store, FORMAT, stamped) }];

@@ -4,11 +4,13 @@ import { compareText } from "../../../../model/compare-text.ts";
 import { valueToJson } from "../../../../plan/documents/node-json.ts";
 import type { AffectedService, UnmetRequirement } from "../../../../plan/documents/plan-document.ts";
 import type { Inconsistency, RevisionBody, ServiceState, StatusWrite } from "../../../../services/desired-state.ts";
+import { originOfService } from "../../../../services/documents/origins.ts";
 import { fileOf } from "../../../../services/instance-details.ts";
 import { linkedNode } from "../../../../services/ownership/link-index.ts";
 import { reasonsIn } from "../../../../services/status.ts";
 import type { ServerContext } from "../../../inventory/server-context.ts";
 import { fileEdits } from "../../../intent/services/overrides/file-edits.ts";
+import { putOrigins } from "../../commits/put-origins.ts";
 
 /** A service may own thousands of items of one device. */
 const SHOWN_REASONS = 100;
@@ -59,13 +61,16 @@ export async function withFiles(
 ): Promise<readonly AffectedService[]> {
   const put = new Set(body.services.map(({ name }) => name));
   const statuses = new Map(body.statuses.map(({ service, status }) => [service, status]));
+  const origins = affected.length === 0 ? [] : await putOrigins(context.store);
   const named: AffectedService[] = [];
   let searched = 0;
   for (const each of affected) {
     const status = statuses.get(each.service);
     const isBroken = status?.kind === "inconsistent" && !put.has(each.service);
     const stored = isBroken ? await context.store.service(each.service) : undefined;
-    const isSearched = isBroken && stored !== undefined && searched++ < SEARCHED_SERVICES;
+    // The plan advises a pull instead, which also writes the values that the plan adds.
+    const isPulled = stored !== undefined && originOfService(stored, origins) !== undefined;
+    const isSearched = isBroken && stored !== undefined && !isPulled && searched++ < SEARCHED_SERVICES;
     const edits = isSearched ? await fileEdits(context, { ...stored, status }, body.devices) : undefined;
     named.push({ ...each, ...fileOf(stored), ...(edits && { fileEdits: edits }) });
   }
