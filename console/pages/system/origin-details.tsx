@@ -1,5 +1,11 @@
 import type { ReactNode } from "react";
-import { NO_FORGE, changedServiceText, originStateText, pullCommand } from "../../../plan/text/origin-text.ts";
+import {
+  NO_FORGE,
+  changedServiceText,
+  originStateText,
+  pullCommand,
+  putAdvice,
+} from "../../../plan/text/origin-text.ts";
 import type { OriginStatus } from "../../../contract/api/system/origins.ts";
 import { shortCommit } from "../../../contract/commit.ts";
 import { Commit } from "../../components/commit-link.tsx";
@@ -36,11 +42,13 @@ export function OriginDetails({ status }: { readonly status: OriginStatus }): Re
             </>
           ),
           "Last put": applied === undefined && lastPut !== undefined ? <RevisionLink revision={lastPut} /> : undefined,
-          "Not pulled": notPulled && (
-            <>
-              <Links to="devices" names={notPulled.devices} most={5} /> <Text>{`(${pullCommand(origin)})`}</Text>
-            </>
-          ),
+          "Pulled, but not put": status.pulled && <Text>{putAdvice(origin, status.pulled.hasDeletion)}</Text>,
+          "Not pulled":
+            notPulled === undefined || status.pulled !== undefined ? undefined : (
+              <>
+                <Links to="devices" names={notPulled.devices} most={5} /> <Text>{`(${pullCommand(origin)})`}</Text>
+              </>
+            ),
           Branch:
             branch === undefined
               ? NO_FORGE
