@@ -36,6 +36,8 @@ const ELEMENT = /^(\s*<[\w:.-]+>)[^<]*(<\/[\w:.-]+>)\s*$/u;
 const BRACKET = /"(?:[^"\\]|\\.)*"|<[^<>]*>|[{}[\]]/gu;
 /** After these, lines belong to a block without showing it. */
 const ENTERS_BLOCK = /^\s*(?:\[?edit |config |enter |\/)/u;
+/** It is harmless by itself, but IOS XR can have a key in the same line. */
+const KEY_CHAIN = /^\s*key chain \S+(?= +\S)/u;
 const REMOVAL = /^\s*(?:no|default|delete|undo) /u;
 
 /** How far a secret may reach into the following lines. */
@@ -92,7 +94,7 @@ function innerLine(line: string, reach: Reach): Step {
 
 function outerLine(line: string, next: string, facts: TextFacts): Step {
   const words = line.replaceAll(PLACEHOLDER, "x".repeat(PLACEHOLDER.length)).replace(PUNCTUATION, blanked);
-  const end = keywordEnd(line, words, facts);
+  const end = keywordEnd(line.replace(KEY_CHAIN, blanked), words.replace(KEY_CHAIN, blanked), facts);
   if (end === undefined) return [line, NOWHERE];
   const separator = SEPARATOR.exec(line.slice(end))?.[0] ?? "";
   const head = line.slice(0, end) + separator;

@@ -18,6 +18,18 @@ export interface PortDraft {
   readonly addresses: string;
 }
 
+/** The fields that the user has set, and the values that the form showed then. */
+export interface Touched {
+  readonly fields: Partial<PortDraft>;
+  readonly over: PortDraft;
+}
+
+/** Without a field that somebody else has changed since. A list of VLANs would otherwise delete their VLAN. */
+export function keptFields({ fields, over }: Touched, present: PortDraft): Partial<PortDraft> {
+  const names = Object.keys(fields) as (keyof PortDraft)[];
+  return Object.fromEntries(names.filter((name) => over[name] === present[name]).map((name) => [name, fields[name]]));
+}
+
 export const DEFAULT_VLAN = "default";
 
 export function draftOf(ports: readonly PortSettings[]): PortDraft {

@@ -10,7 +10,7 @@ import { Notice, errorLines } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
 import { Sentence } from "../../components/text.tsx";
 import { type RequestDetails, RequestFields, requestBody } from "../changes/request-fields.tsx";
-import { type PortDraft, changesOf, draftOf } from "./port-draft.ts";
+import { type Touched, changesOf, draftOf, keptFields } from "./port-draft.ts";
 import { PortFields } from "./port-fields.tsx";
 import type { Vlans } from "./vlan-fields.tsx";
 
@@ -38,12 +38,14 @@ function refusalLines(error: Error | null): readonly string[] {
 
 export function PortForm({ device, ports, vlans, onReload, onClose }: FormProps): ReactNode {
   const navigate = useNavigate();
-  const [touched, setTouched] = useState<Partial<PortDraft>>({});
   const [details, setDetails] = useState<RequestDetails>({});
   const [allowsManagement, setAllowsManagement] = useState(false);
   const settings = ports.flatMap(({ desired }) => desired ?? []);
   const initial = draftOf(settings);
-  const draft = { ...initial, ...touched };
+  const [touched, setTouched] = useState<Touched>({ fields: {}, over: initial });
+  const kept = keptFields(touched, initial);
+  const hasLostField = Object.keys(kept).length < Object.keys(touched.fields).length;
+  const draft = { ...initial, ...kept };
   const changes = changesOf(initial, draft);
   const submit = useMutation({
     mutationFn: async () => {
@@ -77,11 +79,16 @@ export function PortForm({ device, ports, vlans, onReload, onClose }: FormProps)
           title="The device differs from desired state"
           lines={drifted.length === 0 ? [] : [`This form starts from the desired values of ${namesText(drifted)}.`]}
         />
+        <Notice
+          tone="warn"
+          title="Somebody changed the same field"
+          lines={hasLostField ? ["The form now shows their value. Enter your change again."] : []}
+        />
         <PortFields
           {...{ vlans, initial, draft }}
           key={ports.map(({ digest }) => digest).join()}
           ports={settings}
-          onChange={(fields) => setTouched({ ...touched, ...fields })}
+          onChange={(fields) => setTouched({ fields: { ...kept, ...fields }, over: initial })}
         />
         <hr />
         <RequestFields value={details} onChange={setDetails} />

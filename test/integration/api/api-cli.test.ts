@@ -120,7 +120,7 @@ describe("devices", () => {
     await importDevice(api.store, R1);
     await putMtuService(api.store, R1.id);
     expect((await api.cli("device", "list")).out).toMatch(
-      /^NAME +ID .*\nr1 +d-aaaaaaaa +d-aaaaaaaa\.invalid:830 .*not known for revision 2\n$/,
+      /^NAME +ID .*\nr1 +d-aaaaaaaa +d-aaaaaaaa\.invalid:830 .*not known for revision 2 +unknown\n$/,
     );
     expect((await api.cli("device", "show", "r1")).out).toMatch(/services +mtu\n/);
     expect((await api.cli("device", "pause", "r1")).out).toBe("device r1 is paused\n");

@@ -14,6 +14,7 @@ test.for([
   ["user a priv 15 sec wren\nsnmp-s comm wren", "user a priv 15 sec @\nsnmp-s comm @"],
   ["tacacs server a\r\n key   7 wren;\r\nvlan 10", "tacacs server a\r\n key   @\nvlan 10"],
   ["username a password\nwren\nvlan 10", "username a password\n@\nvlan 10"],
+  ["key chain a key 1 key-string wren", "key chain a key @"],
   ["no password\nvlan 10", "no password\nvlan 10"],
   ['set system radius-server a secret "wren wren" port 1', "set system radius-server a secret @"],
   ['set security x key "wren\nwren"\nset a b', "set security x key @\n@\nset a b"],
