@@ -2,6 +2,10 @@
 import { chromium } from "playwright-core";
 
 const CHROMIUM = process.env.TENURE_CHROMIUM ?? "/usr/bin/chromium";
+const GUEST_VLAN = `vlans:
+  vlan:
+    - vlan-id: 40
+      config: { vlan-id: 40, name: guests }`;
 const VIEWPORT = { width: 1280, height: 760 };
 
 /** `image` returns the path for a file name. */
@@ -54,6 +58,16 @@ async function captureConsole(lab, page, plan, image) {
   await page.getByRole("button", { name: "Approve and apply now" }).waitFor();
   await finishLoading(page);
   await page.screenshot({ path: image("console-plan.png") });
+
+  await page.goto(new URL("/console/devices/ams-sw1?view=ports", signIn.url).href);
+  await page.getByRole("button", { name: /^Edit /u }).first().waitFor();
+  await page.screenshot({ path: image("console-ports.png") });
+
+  await page.getByRole("main").getByRole("link", { name: "Propose a change" }).first().click();
+  await page.getByRole("textbox", { name: "Configuration lines" }).fill(GUEST_VLAN);
+  await page.getByRole("button", { name: "Check", exact: true }).click();
+  await page.getByRole("region", { name: "Changes" }).getByText("guests").waitFor();
+  await page.screenshot({ path: image("console-propose.png"), fullPage: true });
 }
 
 async function finishLoading(page) {
