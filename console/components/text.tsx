@@ -52,6 +52,17 @@ export function Path({ children }: { readonly children: string }): ReactNode {
   );
 }
 
+const PATH_IN_TEXT = /(?<!\S)(\/\S+\/\S+)/u;
+
+/** A sentence that may quote a device's error. A path in it wraps between its steps. */
+export function Message({ children }: { readonly children: string }): ReactNode {
+  return children
+    .split(PATH_IN_TEXT)
+    .map((part, index) =>
+      index % 2 === 0 ? <Sentence key={index}>{part}</Sentence> : <Path key={index}>{part}</Path>,
+    );
+}
+
 export function Code({ children }: { readonly children: string | undefined }): ReactNode {
   return (
     <code>

@@ -9,7 +9,7 @@ import { counted } from "../../../plan/text/value-text.ts";
 import { api } from "../../api/request.ts";
 import { Loaded } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
-import { Path, Sentence, Text, Time } from "../../components/text.tsx";
+import { Message, Sentence, Text, Time } from "../../components/text.tsx";
 import { PlanLink } from "./change-status.tsx";
 import { eventText, eventTone } from "./event-text.ts";
 
@@ -64,7 +64,7 @@ function Event({ event, shown }: { readonly event: ChangeEvent; readonly shown: 
       </div>
       {message !== undefined && (
         <blockquote>
-          <Message text={message} />
+          <Message>{message}</Message>
         </blockquote>
       )}
       {source !== undefined && (
@@ -75,15 +75,4 @@ function Event({ event, shown }: { readonly event: ChangeEvent; readonly shown: 
       )}
     </li>
   );
-}
-
-const PATH = /(?<!\S)(\/\S+\/\S+)/u;
-
-/** A path is longer than a line of the timeline, and must wrap between its steps. */
-function Message({ text }: { readonly text: string }): ReactNode {
-  return text
-    .split(PATH)
-    .map((part, index) =>
-      index % 2 === 0 ? <Sentence key={index}>{part}</Sentence> : <Path key={index}>{part}</Path>,
-    );
 }

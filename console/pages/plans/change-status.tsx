@@ -4,7 +4,7 @@ import type { PlanSummary } from "../../../contract/api/plans/views.ts";
 import { url } from "../../api/request.ts";
 import { teamZone } from "../../api/time-zone.ts";
 import { Badge } from "../../components/feedback.tsx";
-import { Name, Sentence } from "../../components/text.tsx";
+import { Message, Name } from "../../components/text.tsx";
 import { type Clock, shownState, stateLabel, statusSentence } from "./plan-labels.ts";
 
 export function teamClock(): Clock {
@@ -21,7 +21,7 @@ export function ChangeStatus({ plan }: { readonly plan: PlanSummary }): ReactNod
   const sentence = statusSentence(plan, teamClock());
   return (
     <span className="change-status">
-      <Badge state={plan.change.status} /> {sentence !== undefined && <Sentence>{sentence}</Sentence>}
+      <Badge state={plan.change.status} /> {sentence !== undefined && <Message>{sentence}</Message>}
     </span>
   );
 }

@@ -39,7 +39,7 @@ export function Setting({ port: { desired, running }, textOf, reason, note }: Se
       {note !== undefined && (
         <span className="muted">
           {" "}
-          <Text>{note}</Text>
+          <Name>{note}</Name>
         </span>
       )}
       {reason !== undefined && (

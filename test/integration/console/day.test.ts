@@ -58,7 +58,7 @@ async function approveForWindow(page, title) {
 
 describePeer("a day in the console", missingChromium, () => {
   beforeAll(async () => {
-    site = await startSite({ skipsPauses: true, config: { approval: { author: "may-not-approve" } } });
+    site = await startSite({ skipsPauses: true });
     east = await PortNetwork.adopted(site, "east", "ios");
     west = await PortNetwork.imported(site, "west", "ios");
     browser = await launchChromium();

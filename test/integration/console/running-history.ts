@@ -63,7 +63,10 @@ export function runningTests(world) {
     await expectLayout("device-running");
 
     await link("Versions").press("Enter");
-    await expectText(card("Versions"), /version 3[^]*unknown\s+\+1 -1\s+version 2[^]*version 1[^]*first read/u);
+    await expectText(
+      card("Versions"),
+      /version 3[^]*unknown\s+\+1 -1\s+Restore\s+version 2[^]*version 1[^]*first read/u,
+    );
     await expectLayout("device-versions");
     await link("+1 -1: changes of version 2").press("Enter");
     await expectChanges("Comparison", ["name users"], ["name guests"]);
