@@ -51,9 +51,17 @@ async function approveForWindow(page, title) {
   await link(page.getByRole("region", { name: "Needs you" }), title).click();
   await expectText(page.locator(".page-header"), `CHG-7 ${MARKUP}`);
   await page.getByText("Set a window").click();
-  await field(page, "Start (UTC)").fill(timestampText(Date.now() + START_DELAY_MS));
+  const start = timestampText(Date.now() + START_DELAY_MS);
+  await field(page, "Start (UTC)").fill(start);
   await button(page, /^Approve for \d/u).click();
-  await expectText(page.locator(".page-header").getByRole("status"), /^scheduled/u);
+  await expectText(page.locator(".page-header").getByRole("status"), /^(?:scheduled|applying|applied)/u);
+  return Date.parse(start);
+}
+
+async function expectAppliedFrom(plan, start) {
+  await expect.poll(async () => (await site.plan(plan)).change.status).toBe("applied");
+  const { runs } = (await site.plan(plan)).change;
+  expect(Date.parse(runs.at(-1).started)).toBeGreaterThanOrEqual(start);
 }
 
 describePeer("a day in the console", missingChromium, () => {
@@ -104,11 +112,11 @@ describePeer("a day in the console", missingChromium, () => {
     const lines = await submit(author, "Add the guest VLAN");
     expect(await author.getByRole("button", { name: "Approve" }).count()).toBe(0);
 
-    await approveForWindow(approver, `Move a desk ${MARKUP}`);
+    const portStart = await approveForWindow(approver, `Move a desk ${MARKUP}`);
     expect(await approver.locator("img").count()).toBe(0);
-    await approveForWindow(approver, "Add the guest VLAN");
-    for (const plan of [port, lines])
-      await expect.poll(async () => (await site.plan(plan)).change.status).toBe("applied");
+    const linesStart = await approveForWindow(approver, "Add the guest VLAN");
+    await expectAppliedFrom(port, portStart);
+    await expectAppliedFrom(lines, linesStart);
 
     const after = configurations();
     expect(before.filter((line) => !after.includes(line))).toEqual([

@@ -181,8 +181,8 @@ test("a scoped role works on its own site, on no other, and on no route without 
         continue;
       }
       // No workflow runs here, so a decision that passes authorization ends in a conflict.
-      // No device was read either, so there is no version to restore.
-      const admitted = route.name.endsWith("/restore") ? [400] : [200, 202, 409];
+      // No device was read either, so there is no version to restore and no port to edit.
+      const admitted = /\/(?:restore|ports)$/u.test(route.name) ? [400] : [200, 202, 409];
       expect.soft(admitted, `${what} ${inside.message}`).toContain(inside.status);
       expect.soft(outside.status, what).toBe(403);
       expect.soft(outside.message, what).toMatch(new RegExp(`has ${role} on site=ams, .*(fra1|site=fra)`));
