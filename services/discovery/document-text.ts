@@ -25,9 +25,19 @@ class TextBlock extends Verbatim {
 /** Marks a string with line breaks for writing as a block, so that a change of one line changes one row. */
 export function asBlock(text: string): string | Verbatim {
   if (!text.includes("\n")) return text;
+  return fitsLiteralBlock(text) ? literalBlock(text) : quotedBlock(text);
+}
+
+/** For a review: a block only if that shows all white space, and otherwise one quoted line. */
+export function asPlainBlock(text: string): string | Verbatim {
+  if (!text.includes("\n")) return text;
+  return fitsLiteralBlock(text) && !/^\s/u.test(text) ? literalBlock(text) : new Verbatim(scalarText(text));
+}
+
+function fitsLiteralBlock(text: string): boolean {
   const hidesSpace = /[^\S\n](?:\n|$)|(?:^|\n)\n$/u.test(text);
   const needsEscape = text.split("\n").some((row) => escapedText(row) !== row);
-  return hidesSpace || needsEscape ? quotedBlock(text) : literalBlock(text);
+  return !hidesSpace && !needsEscape;
 }
 
 function literalBlock(text: string): TextBlock {

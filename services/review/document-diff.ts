@@ -1,5 +1,5 @@
 /** Stored documents as a line diff of readable YAML. */
-import { asBlock, entriesOf, fieldText, isCollection } from "../discovery/document-text.ts";
+import { asPlainBlock, entriesOf, fieldText, isCollection } from "../discovery/document-text.ts";
 import { markedLines } from "../../plan/text/line-diff.ts";
 
 /** Canonical JSON sorts members by name. These come first, in the order in which people write them. */
@@ -25,7 +25,7 @@ function yamlLines(document: unknown): string[] {
 }
 
 function readable(value: unknown): unknown {
-  if (typeof value === "string") return asBlock(value);
+  if (typeof value === "string") return asPlainBlock(value);
   if (Array.isArray(value)) return value.map(readable);
   if (!isCollection(value)) return value;
   const rank = (key: string): number => (LEADING.includes(key) ? LEADING.indexOf(key) : LEADING.length);
