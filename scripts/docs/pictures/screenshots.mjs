@@ -60,7 +60,10 @@ async function captureConsole(lab, page, plan, image) {
   await page.screenshot({ path: image("console-plan.png") });
 
   await page.goto(new URL("/console/devices/ams-sw1?view=ports", signIn.url).href);
-  await page.getByRole("button", { name: /^Edit /u }).first().waitFor();
+  await page
+    .getByRole("button", { name: /^Edit /u })
+    .first()
+    .waitFor();
   await page.screenshot({ path: image("console-ports.png") });
 
   await page.getByRole("main").getByRole("link", { name: "Propose a change" }).first().click();
