@@ -65,7 +65,9 @@ interface DraftState {
 
 /** Devices in the address replace those of the stored draft. */
 function useDraft(user: string): DraftState {
-  const { search, state } = useLocation();
+  const location = useLocation();
+  const { search } = location;
+  const state: unknown = location.state;
   const navigate = useNavigate();
   const [restored] = useState(() => storedDraft(user));
   const linked = new URLSearchParams(search).get("devices") ?? (typeof state === "string" ? state : restored?.devices);
