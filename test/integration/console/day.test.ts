@@ -2,6 +2,7 @@
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { timestampText } from "../../../plan/text/time-text.ts";
 import { launchChromium, missingChromium, openPage } from "../../support/console/browser.ts";
+import { pageProblems } from "../../support/console/page-check.ts";
 import { describePeer } from "../../support/peer-suite.ts";
 import { startSite } from "../../support/pipeline-site.ts";
 import { PORTS, PortNetwork } from "../../support/ports/port-network.ts";
@@ -90,6 +91,18 @@ describePeer("a day in the console", missingChromium, () => {
     });
     expect(loaded.join()).toContain("Needs you");
     expect(loaded.join().match(/cm-editor|rowSelectionFeature|rdp-/gu)).toBeNull();
+  });
+
+  test("the date picker changes the day of a typed time, and keeps its time of day", async () => {
+    const page = pages.operator1;
+    await link(page, "Propose a change").click();
+    await field(page, "Start (UTC)").fill("2060-03-10 21:30");
+    await button(page, "Pick a date for start").click();
+    await button(page, /March 27th, 2060/u).click();
+    expect(await pageProblems(page, "date-picker")).toEqual([]);
+    await button(page, "Done").click();
+    expect(await field(page, "Start (UTC)").inputValue()).toBe("2060-03-27 21:30");
+    await field(page, "Start (UTC)").fill("");
   });
 
   test("one user changes a port and pastes lines for three switches, and another approves them for a window", async () => {
