@@ -1,5 +1,5 @@
 /** The unsubmitted change of a user. The browser keeps it without its secrets, and without its permissions. */
-import { omitSecrets } from "../../../codec/input/omit-secrets.ts";
+import { omitSecrets } from "../../../codec/cli/typed/omit-secrets.ts";
 import type { RequestDetails } from "../changes/request-fields.tsx";
 import { keepForUser, readForUser } from "../identity/user-storage.ts";
 

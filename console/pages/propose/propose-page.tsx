@@ -1,7 +1,7 @@
 /** `tenure load` in the browser. */
 import { type ReactNode, useMemo, useRef, useState } from "react";
 import { useLocation, useNavigate } from "react-router";
-import { PLACEHOLDER, placeholderLines } from "../../../codec/input/omit-secrets.ts";
+import { PLACEHOLDER, placeholderLines } from "../../../codec/cli/typed/omit-secrets.ts";
 import type { StartedSubmission } from "../../../contract/api/common.ts";
 import type { DeviceView } from "../../../contract/api/devices/views.ts";
 import { clipped } from "../../../plan/text/value-text.ts";

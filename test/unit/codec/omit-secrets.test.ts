@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { PLACEHOLDER, omitSecrets, placeholderLines } from "../../../codec/input/omit-secrets.ts";
+import { PLACEHOLDER, omitSecrets, placeholderLines } from "../../../codec/cli/typed/omit-secrets.ts";
 
 const PROFILES = join(import.meta.dirname, "../../../profiles");
 const profileTexts = readdirSync(PROFILES, { recursive: true, withFileTypes: true })

@@ -10,9 +10,9 @@
  *       zero abc;                             __SECRET_OMITTED__
  *     }                                     }
  */
-import { broadSecretStart, isSecretKeyword } from "../cli/broad-secrets.ts";
-import { isHarmless, secretStart } from "../cli/secret-words.ts";
-import { abbreviationEnd } from "../cli/typed/typed-secrets.ts";
+import { broadSecretStart, isSecretKeyword } from "../broad-secrets.ts";
+import { isHarmless, secretStart } from "../secret-words.ts";
+import { abbreviationEnd } from "./typed-secrets.ts";
 
 /** One word, so that a double click selects it. */
 export const PLACEHOLDER = "__SECRET_OMITTED__";
