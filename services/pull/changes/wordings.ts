@@ -100,10 +100,14 @@ function keysAfterHead(stored: DataMap, discovered: DataMap): readonly string[] 
   return [...new Set(["kind", ...head, ...Object.keys(discovered)])];
 }
 
-/** Whether others may add items is the author's decision. Discovery makes it only for a document that had no list. */
+/**
+ * Whether others may add items is the author's decision. Discovery makes it only for a document that had no list.
+ * `true` ends with the last list, because a put on a new device would refuse it.
+ */
 function exclusiveOf(stored: DataMap, discovered: DataMap): Field {
-  return (
-    member(stored, "exclusive") ??
-    (dataKey(member(stored, "spec")).includes(":[") ? undefined : member(discovered, "exclusive"))
-  );
+  const written = member(stored, "exclusive");
+  const suggested = member(discovered, "exclusive");
+  if (suggested === undefined) return written === true ? undefined : written;
+  const hadList = dataKey(member(stored, "spec")).includes(":[");
+  return written ?? (hadList ? undefined : suggested);
 }

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { isWithin } from "../../../model/path.ts";
+import { isWithin, listPathText } from "../../../model/path.ts";
 import { overridesOf } from "../../../services/overrides/overrides.ts";
 import { mergeFindings } from "../../../services/discovery/merge-findings.ts";
 import { Random } from "../../fuzz/random.ts";
@@ -83,6 +83,15 @@ function withCopies(name: string, before: Files, after: Files): string[] {
   return [name, ...[...documentsOf(after).keys()].filter(isCopy)];
 }
 
+/** Whether the pull has deleted a copy whose original stays, and the document is one of the two. */
+function isJoined(name: string, before: Files, after: Files): boolean {
+  const now = documentsOf(after);
+  return [...documentsOf(before).keys()].some((copy) => {
+    const original = copy.replace(/-r\d$/u, "");
+    return !now.has(copy) && now.has(original) && [copy, original].includes(name);
+  });
+}
+
 function changedDevices(before: ResourceLab, after: ResourceLab) {
   const all = DEVICES.map((device) => ({ device, changes: changesOf(before.fork(device), after.fork(device)) }));
   return all.filter(({ changes }) => changes.length > 0);
@@ -149,7 +158,8 @@ class Story {
     const inconsistent = [...lab.state.services.keys()].filter((name) => lab.status(name) !== "consistent");
     expect(inconsistent, context).toEqual([]);
     const rest = new Set(pulled.rests.flatMap((each) => each.rest.map(({ path }) => path)));
-    const unpulled = (await this.#unpulled(lab.state.revision)).filter((path) => !isWithin(path, rest));
+    const isRest = (path: string): boolean => isWithin(path, rest) || rest.has(listPathText(path));
+    const unpulled = (await this.#unpulled(lab.state.revision)).filter((path) => !isRest(path));
     expect(unpulled, `status is up to date, unless no document can state a value\n${context}`).toEqual([]);
     expect((await pullInMemory(lab, pulled.after, pulled.after)).files, `a pull after the put\n${context}`).toEqual([]);
     this.#files = pulled.after;
@@ -178,7 +188,7 @@ class Story {
     }
   }
 
-  /** One document gets a field that no device has. The pull must give the same files, with that field in it and its copies, or a conflict. */
+  /** One document gets a field that no device has. The pull must give the same files, with that field in it and its copies, or a conflict. An edited document is not joined. */
   async #expectEditsKept(applied: Files, plain: Files, context: string): Promise<void> {
     const after = documentsOf(plain);
     const all = [...documentsOf(applied)];
@@ -190,7 +200,8 @@ class Story {
     };
     const edit = (files: Files): Files => withCopies(name, applied, files).reduce(editOne, files);
     const pulled = await pullInMemory(this.#lab, edit(applied), applied);
-    if (after.has(name)) expect(documentsOf(pulled.after), context).toEqual(documentsOf(edit(plain)));
+    if (isJoined(name, applied, plain)) expect(pulled.notes, context).toEqual([]);
+    else if (after.has(name)) expect(documentsOf(pulled.after), context).toEqual(documentsOf(edit(plain)));
     else expect(pulled.notes, context).toMatchObject([{ reason: "conflict", subject: `service ${name}` }]);
     expect(documentsOf(pulled.after).get(name), context).toContain("team: netops");
     expect((await pullInMemory(this.#lab, pulled.after, applied)).files, `a second pull\n${context}`).toEqual([]);
@@ -336,9 +347,15 @@ function expectMerge(
   for (const field of Object.keys({ ...base, ...file, ...desired })) {
     if (isDeepStrictEqual(base[field], desired[field])) expect(merged[field], details).toEqual(file[field]);
     else if (isDeepStrictEqual(base[field], file[field])) expect(merged[field], details).toEqual(desired[field]);
-    else if (!hasConflict && !isDeepStrictEqual(file[field], desired[field]))
+    else if (!hasConflict && !hasSameItems(file[field], desired[field]))
       expect([file[field], desired[field]], details).not.toContainEqual(merged[field]);
   }
+}
+
+/** Both sides may add the same item to a list, in different places. */
+function hasSameItems(one: unknown, other: unknown): boolean {
+  const items = (value: unknown): string[] => [value].flat().map((each) => JSON.stringify(each));
+  return isDeepStrictEqual(one, other) || isDeepStrictEqual(items(one).toSorted(), items(other).toSorted());
 }
 
 function addedLines(before: Files, after: Files): string[] {

@@ -121,11 +121,14 @@ const vlans = "kind: VLAN\nname: desks\ntargets: [r1]\nspec: { id: 10 }\n---\n";
 const TRUNK = "  switchport: { mode: trunk, vlans: [10] }\n";
 const ACCESS = "  switchport: { mode: access, vlan: 10 }\n";
 
-test.each([true, false])("a trunk that becomes an access port keeps `exclusive: %s`", async (value) => {
-  const text = await pasted(vlans + port(`exclusive: ${value}\n`, TRUNK), (config) =>
+test.each([
+  ["keeps `exclusive: false`", "exclusive: false\n", "exclusive: false\n"],
+  ["loses `exclusive: true`, which needs a list", "exclusive: true\n", ""],
+])("a trunk that becomes an access port %s", async (_, before, after) => {
+  const text = await pasted(vlans + port(before, TRUNK), (config) =>
     config.replace("trunk allowed vlan", "access vlan").replace("mode trunk", "mode access"),
   );
-  expect(text).toContain(port(`exclusive: ${value}\n`, ""));
+  expect(text).toContain(port(after, ""));
   expect(text).toContain("mode: access");
 });
 
