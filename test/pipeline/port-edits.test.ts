@@ -84,6 +84,14 @@ describe.each(PLATFORMS)("with shared documents on %s", (platform) => {
     await expectSettled(network);
   });
 
+  test("a pull takes back the copy of an edit that was reverted after its pull", async () => {
+    const { plan } = await network.edit(first, desk, { accessVlan: 20 });
+    expect(await network.pull()).toContain(`+targets: [${first}]`);
+    await network.apply("plan", "revert", plan);
+    expect(await network.pull()).toContain(`+targets: [${first}, ${second}]`);
+    await expectSettled(network);
+  });
+
   test("a shared port moves on one device, outlasts a put of the old files, and is pulled as a copy", async () => {
     const source = (await network.port(first, desk)).owners[0]!.service;
     const plan = await network.edit(first, desk, { accessVlan: 30 });

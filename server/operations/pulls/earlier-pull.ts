@@ -74,13 +74,13 @@ function carried(files: PullFiles, edits: readonly DocumentEdit[]): readonly Fil
   return directory.changes();
 }
 
-/** Without the edits of documents that were put since. A prune deletes an old record. */
+/** Without the edits of files that were put since. A prune deletes an old record. */
 async function earlierEdits(store: GraphStore, place: Place): Promise<readonly DocumentEdit[]> {
   const last = store.originFiles.table.pulls?.find((each) => isAt(each, place));
   const edits = last && ((await decrypted(store, FORMAT, last.edits)) as readonly Remembered[] | undefined);
   if (edits === undefined) return [];
   const stampOf = await stampFinder(store);
-  return edits.filter(({ id, stamp }) => stamp === stampOf(id));
+  return edits.filter(({ id, stamp }) => stampOf(id).includes(stamp));
 }
 
 /** They replace those of the last pull of that directory. */
@@ -90,7 +90,7 @@ async function rememberEdits(
   edits: readonly DocumentEdit[],
 ): Promise<void> {
   const stampOf = await stampFinder(store);
-  const stamped = edits.map((each): Remembered => ({ ...each, stamp: stampOf(each.id) }));
+  const stamped = edits.map((each): Remembered => ({ ...each, stamp: stampOf(each.id)[0] }));
   const own = edits.length === 0 ? [] : [{ ...place, edits: await putEncrypted(store, FORMAT, stamped) }];
   await store.originFiles.record(({ definitions, services, pulls = [] }) => {
     const others = pulls.filter((each) => !isAt(each, place));
@@ -103,16 +103,35 @@ function isAt(pull: LastPull, { origin, directory }: Place): boolean {
   return pull.origin === origin && pull.directory === directory;
 }
 
-/** The stamp of a document changes when a put stores it, or records another file for it. */
-async function stampFinder(store: GraphStore): Promise<(id: string) => string> {
+/**
+ * A stamp changes when a put records another file for the document. Without such a record, the stored document counts as
+ * the last applied one, so its put changes the stamp too.
+ *
+ * Releases before 0.29 counted every put. Their stamps are the second ones.
+ */
+async function stampFinder(store: GraphStore): Promise<(id: string) => readonly [string, string]> {
   const { services: filedServices = [], definitions: filedDefinitions } = store.originFiles.table;
-  const facts = new Map<string, unknown[]>();
-  const add = (kind: "service" | "definition", name: string, fact: unknown): void => {
-    appendTo(facts, documentId({ kind, name }), fact);
+  const services = await store.services();
+  const stored = new Map<string, unknown>([
+    ...services.map(({ name, revision }) => [serviceId(name), revision] as const),
+    ...(await store.definitions()).map(({ name, document }) => [definitionId(name), document] as const),
+  ]);
+  const unfiled = new Set(services.flatMap(({ name, details }) => (details?.unfiled ? serviceId(name) : [])));
+  const filed = new Map<string, unknown[]>();
+  for (const each of filedServices) appendTo(filed, serviceId(each.name), each);
+  for (const each of filedDefinitions) appendTo(filed, definitionId(each.name), each);
+  return (id) => {
+    const files = filed.get(id) ?? [];
+    const all = stored.has(id) ? [stored.get(id), ...files] : files;
+    const counted = files.length > 0 || unfiled.has(id) ? files : all;
+    return [digestOf(canonicalJson(counted)), digestOf(canonicalJson(all))];
   };
-  for (const { name, revision } of await store.services()) add("service", name, revision);
-  for (const { name, document } of await store.definitions()) add("definition", name, document);
-  for (const each of filedServices) add("service", each.name, each);
-  for (const each of filedDefinitions) add("definition", each.name, each);
-  return (id) => digestOf(canonicalJson(facts.get(id) ?? []));
+}
+
+function serviceId(name: string): string {
+  return documentId({ kind: "service", name });
+}
+
+function definitionId(name: string): string {
+  return documentId({ kind: "definition", name });
 }
