@@ -152,7 +152,12 @@ export class SampleEdits {
       before?.kind === "leaf" && after ? path : [],
     );
     await edited.remove();
-    const left = changesOf(start, edited.lab).filter(({ path }) => !overwritten.includes(path));
+    // As on IOS itself, a former member keeps the switchport lines that it got from its port-channel.
+    const isOfBundle = (path: string): boolean =>
+      kind === "LAG" &&
+      path.includes("switchport") &&
+      start.desired.items.has(path.replace(/^(\/tenure-cli:interface\[name=')[^']*/u, `$1${String(sample["name"])}`));
+    const left = changesOf(start, edited.lab).filter(({ path }) => !overwritten.includes(path) && !isOfBundle(path));
     edited.require(left.length === 0, "a removal leaves nothing of a created object", start);
   }
 
