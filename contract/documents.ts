@@ -48,6 +48,8 @@ export interface SubmissionDocument extends SubmissionOptions {
   readonly onlyDevice?: string | undefined;
   /** The version that the services of `refresh` move to. */
   readonly upgrade?: { readonly definition: string; readonly version: string } | undefined;
+  /** Its documents come from a form. */
+  readonly isUnfiled?: true | undefined;
   /** In place of files. */
   readonly portEdit?: StoredPortEdit | undefined;
 }

@@ -1,5 +1,6 @@
 /** Tracks the directory that each instance was put from, so that `--prune` finds those that are gone. */
 import type { Diagnostic } from "../../model/diagnostic.ts";
+import { grouped } from "../../model/grouped.ts";
 import { isAtOrBelow } from "../../model/path.ts";
 import type { ServiceState } from "../desired-state.ts";
 import type { InstanceDetails } from "../instance-details.ts";
@@ -12,7 +13,7 @@ export interface SubmittedFiles {
   readonly prune?: boolean | undefined;
   /** Subdirectories whose files were left out because they hold tests or procedures. */
   readonly skipped?: readonly string[] | undefined;
-  /** The services that a port edit creates. */
+  /** The services that a port edit or a form creates. */
   readonly unfiled?: readonly UnfiledService[] | undefined;
 }
 
@@ -37,6 +38,15 @@ export function isSubmitted(
 /** Of these origins, the one whose directory has the service's file. */
 export function originOfService({ details }: ServiceState, origins: readonly string[]): string | undefined {
   return origins.find((origin) => isSubmitted({ directories: [origin] }, details?.origin));
+}
+
+/** The directory with most services on these devices. */
+export function mainOrigin(services: readonly ServiceState[], devices: readonly string[]): string | undefined {
+  const ids = new Set(devices);
+  const there = services.filter(({ targets }) => targets.some((id) => ids.has(id)));
+  const origins = there.flatMap(({ details }) => details?.origin ?? []);
+  const [commonest] = [...grouped(origins, String)].sort(([, a], [, b]) => b.length - a.length);
+  return commonest?.[0];
 }
 
 export function prunedInstances(

@@ -45,7 +45,7 @@ function Device({ device }: { readonly device: DeviceDetail }): ReactNode {
       {running?.missed && <MissedNotice missed={running.missed} />}
       <Notice tone="busy" title="Freezes" lines={device.freezes?.map(freezeLine) ?? []} />
       <Notice tone="warn" title="Warnings for every change" lines={device.warnings ?? []} />
-      <div className={view === "ports" ? "stack" : "columns"}>
+      <div className={view === "ports" || view === "services" ? "stack" : "columns"}>
         <div className="stack">
           {section !== undefined && <Differences device={device} section={section} />}
           <ViewTabs view={view} />

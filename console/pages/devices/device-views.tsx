@@ -12,13 +12,15 @@ import { RunningConfiguration } from "../running/running-configuration.tsx";
 import { Versions } from "../running/versions.tsx";
 import { ConfigurationTree } from "./configuration-tree.tsx";
 import { DesiredConfiguration } from "./desired-configuration.tsx";
+import { DeviceServices } from "./device-services.tsx";
 
-const VIEWS = ["running", "ports", "desired", "versions", "compare", "owners"] as const;
+const VIEWS = ["running", "ports", "services", "desired", "versions", "compare", "owners"] as const;
 type View = (typeof VIEWS)[number];
 
 const LABELS = {
   running: "Running",
   ports: "Ports",
+  services: "Services",
   desired: "Desired",
   versions: "Versions",
   compare: "Compare",
@@ -69,6 +71,7 @@ export function ViewContent({ device, view }: { readonly device: DeviceDetail; r
         <PortsTab device={device} />
       </Suspense>
     );
+  if (view === "services") return <DeviceServices device={device} />;
   if (view === "desired") return <DesiredConfiguration device={device} />;
   const recorded = recordedOf(device);
   const HistoryView = HISTORY_VIEWS[view];

@@ -22,6 +22,16 @@ export function useRoleOn(role: Role): (device: SelectableDevice) => boolean {
   return (device) => scope === undefined || covers(scope, device);
 }
 
+/** By device names. Only a user with a role by selector needs the devices' labels. */
+export function useRoleOnAll(role: Role, names: readonly string[]): boolean {
+  const scope = scopeFor(useSession().data?.user ?? { roles: [] }, [role]);
+  const isScoped = scope !== undefined && scope.length > 0;
+  const { data: devices = [] } = useRoute("GET /v1/devices", {}, { enabled: isScoped });
+  if (!isScoped) return scope === undefined;
+  const own = new Set(devices.filter((device) => covers(scope, device)).map(({ name }) => name));
+  return names.length > 0 && names.every((name) => own.has(name));
+}
+
 export type SessionChange = UseMutationResult<unknown, Error, SignInRequest | "sign-out">;
 
 /** Also forgets what the previous user has loaded. */

@@ -9,6 +9,7 @@ import { finished } from "../../api/submissions.ts";
 import { Notice, errorLines } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
 import { Sentence } from "../../components/text.tsx";
+import { ManagementOption, refusalCodes } from "../changes/management-option.tsx";
 import { type RequestDetails, RequestFields, requestBody } from "../changes/request-fields.tsx";
 import { type Touched, changesOf, draftOf, keptFields } from "./port-draft.ts";
 import { PortFields } from "./port-fields.tsx";
@@ -22,11 +23,6 @@ interface FormProps {
   /** Replaces `ports` with their present values. */
   readonly onReload: () => Promise<void>;
   readonly onClose: () => void;
-}
-
-function codesOf(error: Error | null): readonly string[] {
-  const { reasons = [], diagnostics = [] } = error instanceof ApiError ? error.body : {};
-  return [...reasons, ...diagnostics].map(({ code }) => code);
 }
 
 /** The remedy of another diagnostic is for a file or a command. */
@@ -56,7 +52,7 @@ export function PortForm({ device, ports, vlans, onReload, onClose }: FormProps)
     },
     onSuccess: (view) => view.kind === "planned" && navigate(url`/plans/${view.plan.plan}`),
   });
-  const codes = codesOf(submit.error);
+  const codes = refusalCodes(submit.error);
   const names = ports.map(({ name }) => name);
   const drifted = ports.flatMap(({ name, differs }) => (differs === true ? name : []));
   const isChanged = Object.keys(changes).length > 0;
@@ -93,16 +89,7 @@ export function PortForm({ device, ports, vlans, onReload, onClose }: FormProps)
         <hr />
         <RequestFields value={details} onChange={setDetails} />
         <Notice tone="bad" title="Not submitted" lines={refusalLines(submit.error)} />
-        {(allowsManagement || codes.includes("management-path")) && (
-          <label className="row">
-            <input
-              type="checkbox"
-              checked={allowsManagement}
-              onChange={({ target }) => setAllowsManagement(target.checked)}
-            />
-            Allow a change of management access
-          </label>
-        )}
+        <ManagementOption error={submit.error} isAllowed={allowsManagement} onChange={setAllowsManagement} />
         <div className="row">
           <button type="submit" className="primary" disabled={!isChanged} aria-disabled={submit.isPending}>
             {submit.isPending ? "Planning…" : "Submit for approval"}

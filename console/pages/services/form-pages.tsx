@@ -3,14 +3,18 @@ import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { Link, useParams, useSearchParams } from "react-router";
 import type { ServiceFormQuery } from "../../../contract/api/services/requests.ts";
+import { isBuiltInKind } from "../../../plan/review/services/document-label.ts";
 import { useRoute } from "../../api/queries.ts";
-import { api, url } from "../../api/request.ts";
+import { api } from "../../api/request.ts";
 import { Loaded } from "../../components/feedback.tsx";
 import { Links } from "../../components/links.tsx";
-import { PageHeader } from "../../components/page-header.tsx";
+import { Card, PageHeader } from "../../components/page-header.tsx";
 import { Table } from "../../components/table.tsx";
 import { Name, Text } from "../../components/text.tsx";
+import { queryString, useFilter } from "../../components/url-state.ts";
 import { useRole } from "../identity/session.ts";
+import { KIND_PURPOSES } from "./kinds.ts";
+import { OverrideTable } from "./overrides.tsx";
 import { Service } from "./service-page.tsx";
 
 export function NewServicePage(): ReactNode {
@@ -23,7 +27,8 @@ export function NewServicePage(): ReactNode {
   );
   if (definition === null && namesake.data !== undefined) return <Service service={namesake.data} />;
   if (definition === null || definition === "") return <DefinitionChoice />;
-  return <FormPage key={definition} title="New service" query={{ definition }} />;
+  const title = isBuiltInKind(definition) ? `New ${definition}` : "New service";
+  return <FormPage key={definition} title={title} query={{ definition }} />;
 }
 
 export function EditServicePage(): ReactNode {
@@ -32,27 +37,36 @@ export function EditServicePage(): ReactNode {
 }
 
 function DefinitionChoice(): ReactNode {
+  const [devices] = useFilter("devices");
+  const formLink = (name: string): ReactNode => (
+    <Link to={`/services/new${queryString({ definition: name, devices })}`}>
+      <Name>{name}</Name>
+    </Link>
+  );
+  const templates = useRoute("GET /v1/definitions", {}).data?.filter(({ kind }) => kind === "definition") ?? [];
   return (
     <>
-      <PageHeader title="New service" about="Choose its definition." />
-      <Loaded query={useRoute("GET /v1/definitions", {})}>
-        {(all) => (
+      <PageHeader title="New service" about="Choose what to add. To change an existing object, edit its service." />
+      {templates.length > 0 && (
+        <Card title="Your team’s templates">
           <Table
-            rows={all.filter(({ kind }) => kind === "definition")}
+            rows={templates}
             keyOf={({ name }) => name}
-            empty="No definitions. Add one with: tenure service put FILE"
             columns={{
-              Definition: ({ name }) => (
-                <Link to={url`/services/new?definition=${name}`}>
-                  <Name>{name}</Name>
-                </Link>
-              ),
+              Definition: ({ name }) => formLink(name),
               Version: ({ version }) => <Text>{version}</Text>,
               Instances: ({ instances }) => instances,
             }}
           />
-        )}
-      </Loaded>
+        </Card>
+      )}
+      <Card title="Built-in kinds">
+        <Table
+          rows={Object.entries(KIND_PURPOSES)}
+          keyOf={([kind]) => kind}
+          columns={{ Kind: ([kind]) => formLink(kind), Configures: ([, purpose]) => purpose }}
+        />
+      </Card>
     </>
   );
 }
@@ -72,21 +86,36 @@ function FormPage({ title, query }: { readonly title: string; readonly query: Se
     gcTime: 0,
   });
   const definition = loaded.data?.form.definition;
-  const about = definition && (
+  const about = definition && !isBuiltInKind(definition.name) && (
     <>
       Definition <Links to="definitions" names={[definition.name]} />, version <Text>{definition.version}</Text>.{" "}
       <Text>{definition.description}</Text>
     </>
   );
-  const isOperator = useRole("operator");
+  const [devices] = useFilter("devices");
+  // Only a user who may change a resource document gets its text.
+  const isWithheld = query.service !== undefined && loaded.isSuccess && loaded.data.form.instance === undefined;
+  const isOperator = useRole("operator") && !isWithheld;
   return (
     <>
       <PageHeader title={title} about={about} />
+      {query.service !== undefined && <OverrideWarning service={query.service} />}
       {isOperator ? (
-        <Loaded query={loaded}>{({ form, InstanceForm }) => <InstanceForm form={form} />}</Loaded>
+        <Loaded query={loaded}>{({ form, InstanceForm }) => <InstanceForm form={form} devices={devices} />}</Loaded>
       ) : (
-        <p className="empty">You need the operator role to create or edit a service.</p>
+        <p className="empty">You need the operator role on all devices of a service to create or edit it.</p>
       )}
     </>
+  );
+}
+
+function OverrideWarning({ service }: { readonly service: string }): ReactNode {
+  const { overrides } = useRoute("GET /v1/services/:service", { params: { service } }).data ?? {};
+  if (overrides === undefined) return null;
+  return (
+    <Card title="Other changes have overridden this service">
+      <OverrideTable overrides={overrides} />
+      <p className="padded hint">The form shows the service’s values. Only the fields that you change are sent.</p>
+    </Card>
   );
 }

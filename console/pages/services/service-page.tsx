@@ -1,4 +1,4 @@
-import { Fragment, type ReactNode } from "react";
+import { Fragment, type ReactNode, useState } from "react";
 import { Link, useParams } from "react-router";
 import type { ServiceDetail, ServiceView } from "../../../contract/api/services/views.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
@@ -12,15 +12,16 @@ import { Badge, Lines, Loaded, Notice } from "../../components/feedback.tsx";
 import { Links, RevisionLink } from "../../components/links.tsx";
 import { Card, PageHeader } from "../../components/page-header.tsx";
 import { Text, valueLabel, Name, Sentence } from "../../components/text.tsx";
-import { useRole } from "../identity/session.ts";
+import { useRoleOnAll } from "../identity/session.ts";
 import { hideSecrets } from "../../../services/review/parameter-secrets.ts";
 import { ServiceGraph } from "./service-graph.tsx";
 import { remedyCommand } from "../../../services/inputs/outdated-reason.ts";
-import { keepLines, repairText } from "../../../plan/text/override-text.ts";
+import { keepLines } from "../../../plan/text/override-text.ts";
 import { overridesOf } from "../../../services/overrides/overrides.ts";
 import { OverrideTable } from "./overrides.tsx";
 import { Table } from "../../components/table.tsx";
-import { definitionName } from "../../../plan/review/services/document-label.ts";
+import { type ServiceAction, ServiceRequest } from "./service-request.tsx";
+import { definitionName, isBuiltInKind } from "../../../plan/review/services/document-label.ts";
 
 export function ServicePage(): ReactNode {
   const { name = "" } = useParams();
@@ -40,19 +41,35 @@ export function Service({ service }: { readonly service: ServiceDetail }): React
   const { name, status, definition, outdated = [], selectors = [], overrides } = service;
   const overridden = new Set(overrides && overridesOf(service));
   const unmet = status.kind === "consistent" ? [] : status.because.filter((each) => !overridden.has(each));
-  // A resource document is its own definition, and has no form. A kind has capitals; the name of a definition has none.
-  const hasForm = /^[a-z][a-z0-9-]*$/u.test(definition.name);
-  const form = useRoute("GET /v1/service-form", { query: { service: name } }, { enabled: hasForm });
-  const mayEdit = useRole("operator") && hasForm;
+  const hasTemplate = !isBuiltInKind(definition.name);
+  const form = useRoute("GET /v1/service-form", { query: { service: name } }, { enabled: hasTemplate });
+  const mayChange = useRoleOnAll("operator", service.targets);
+  const [action, setAction] = useState<ServiceAction>();
+  const needsRefresh = service.repairable === true || outdated.some(({ remedy }) => remedy === "refresh");
   return (
     <>
       <PageHeader title={name} status={<ServiceStatus service={service} />}>
-        {mayEdit && (
-          <Link className="button" to={url`/services/${name}/edit`}>
-            Edit
-          </Link>
+        {mayChange && (
+          <>
+            {definition.name !== "Native" && (
+              <Link className="button primary" to={url`/services/${name}/edit`}>
+                Edit
+              </Link>
+            )}
+            {needsRefresh && (
+              <button type="button" onClick={() => setAction("refresh")}>
+                {service.repairable === true ? "Restore its values…" : "Refresh…"}
+              </button>
+            )}
+            <button type="button" onClick={() => setAction("remove")}>
+              Remove…
+            </button>
+          </>
         )}
       </PageHeader>
+      {action !== undefined && (
+        <ServiceRequest key={action} service={service} action={action} onClose={() => setAction(undefined)} />
+      )}
       <Notice tone="warn" title="Unmet requirements" lines={unmet.slice(0, 20).map(requirementText)} />
       <Notice
         tone="warn"
@@ -62,17 +79,15 @@ export function Service({ service }: { readonly service: ServiceDetail }): React
       {overrides !== undefined && (
         <Card title="Overridden nodes">
           <OverrideTable overrides={overrides} />
-          <Notice
-            tone="warn"
-            title="How to resolve them"
-            lines={[...keepLines(service), ...(service.repairable === true ? [repairText(name)] : [])]}
-          />
+          <div className="padded">
+            <Lines lines={keepLines(service)} />
+          </div>
         </Card>
       )}
       <div className="columns">
         <div className="stack">
-          <Card title="Parameters">
-            {hasForm ? (
+          <Card title={hasTemplate ? "Parameters" : "Settings"}>
+            {hasTemplate ? (
               <Loaded query={form}>
                 {({ secretParameters }) => <Parameters service={service} secrets={secretParameters} />}
               </Loaded>
@@ -85,7 +100,7 @@ export function Service({ service }: { readonly service: ServiceDetail }): React
         <Card title="Details">
           <Facts
             facts={{
-              Definition: hasForm ? (
+              Definition: hasTemplate ? (
                 <>
                   <Links to="definitions" names={[definition.name]} /> <Text>{definition.version}</Text>
                 </>

@@ -39,11 +39,7 @@ export function ServicesPage(): ReactNode {
           <ServiceTable
             key={`${state} ${search}`}
             services={services.filter(isShown)}
-            empty={
-              services.length > 0
-                ? "No service matches the filters."
-                : "No services. Create one with tenure service put."
-            }
+            empty={services.length > 0 ? "No service matches the filters." : "No services yet."}
           />
         )}
       </Loaded>

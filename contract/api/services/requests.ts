@@ -21,6 +21,12 @@ export const putServicesRequest = z
       .describe(
         "Refuse the request unless each service has this `digest` in its form. Without one, it must not exist.",
       ),
+    fromForm: z
+      .boolean()
+      .optional()
+      .describe(
+        "The documents are in no file. `pull` adds a new one to the directory of its devices, and one is refused if another service has its object.",
+      ),
     ...repairShape,
     commit: checkout.optional().describe("The Git commit of the files."),
     allowDiverged,
@@ -79,7 +85,11 @@ export type GraphQuery = Output<typeof graphQuery>;
 
 export const serviceFormQuery = z
   .object({
-    definition: z.string().min(1).optional().describe("For a new instance of its newest version."),
+    definition: z
+      .string()
+      .min(1)
+      .optional()
+      .describe("For a new instance of its newest version, or of a built-in kind."),
     service: z.string().min(1).optional().describe("For editing this instance."),
   })
   .refine(({ definition, service }) => (definition === undefined) !== (service === undefined), {

@@ -94,7 +94,7 @@ export const secretParameters = strings.describe(
 export const serviceForm = z
   .object({
     definition: z.object({ name: z.string(), version: z.string(), description: z.string().optional() }),
-    schema: z.unknown().describe("The JSON Schema of the parameters."),
+    schema: z.unknown().describe("The JSON Schema of the parameters, or of the `spec` of a built-in kind."),
     secretParameters,
     instance: z
       .object({

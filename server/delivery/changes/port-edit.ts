@@ -8,10 +8,9 @@ import type { StoredPortEdit, SubmissionDocument } from "../../../contract/docum
 import { digestOf } from "../../../graph/canonical-json.ts";
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import type { Diagnostic } from "../../../model/diagnostic.ts";
-import { grouped } from "../../../model/grouped.ts";
 import { breathe } from "../../../runtime/in-turns.ts";
 import type { ServiceState } from "../../../services/desired-state.ts";
-import type { UnfiledService } from "../../../services/documents/origins.ts";
+import { type UnfiledService, mainOrigin } from "../../../services/documents/origins.ts";
 import { outputReason } from "../../../services/inputs/outdated.ts";
 import { type PortPut, editPorts } from "../../../services/ports/edit-ports.ts";
 import { editTitle } from "../../../services/ports/port-changes.ts";
@@ -116,12 +115,9 @@ function unfiledServices(
   services: ReadonlyMap<string, ServiceState>,
   device: string,
 ): readonly UnfiledService[] {
-  const origins = [...services.values()].flatMap(
-    ({ targets, details }) => (targets.includes(device) && details?.origin) || [],
-  );
-  const [commonest] = [...grouped(origins, String)].sort(([, a], [, b]) => b.length - a.length);
+  const main = mainOrigin([...services.values()], [device]);
   return [...added].map(([name, splitFrom]) => {
-    const origin = splitFrom === undefined ? commonest?.[0] : services.get(splitFrom)?.details?.origin;
+    const origin = splitFrom === undefined ? main : services.get(splitFrom)?.details?.origin;
     return { name, origin, splitFrom };
   });
 }

@@ -7,6 +7,7 @@ import { type PutDocuments, readDocuments } from "./put-documents.ts";
 import { putNotes } from "./put-notes.ts";
 import { type PutTerms, presentState } from "./put-state.ts";
 import { putWarnings } from "./put-warnings.ts";
+import { refuseRivals, withUnfiledServices } from "./unfiled-put.ts";
 
 /** The scope and the guards follow in `proposals.ts`, as for every change. */
 export async function compilePut(
@@ -14,9 +15,12 @@ export async function compilePut(
   submission: SubmissionDocument,
   terms: PutTerms = {},
 ): Promise<CompiledSubmission> {
-  const documents = await readDocuments(context, submission, terms);
+  const read = await readDocuments(context, submission, terms);
+  const documents = submission.isUnfiled ? withUnfiledServices(read) : read;
   const request = { ...documents, unread: new Set(terms.unread?.map(({ device }) => device)) };
-  return finishPut(documents, orRefuse(await put(request, presentState(context, documents, terms))));
+  const proposed = orRefuse(await put(request, presentState(context, documents, terms)));
+  if (submission.isUnfiled) refuseRivals(proposed, documents);
+  return finishPut(documents, proposed);
 }
 
 export async function finishPut(

@@ -47,7 +47,7 @@ export async function startPut(
 /** Syntax errors are reported at once, before anything is stored. */
 export async function storePut(
   context: ChangeContext,
-  { files, directories, prune, skipped, expect, adopt, allTargets, repair, ...change }: PutRequest,
+  { files, directories, prune, skipped, expect, fromForm, adopt, allTargets, repair, ...change }: PutRequest,
   named: NamedCommit | undefined,
 ): Promise<Pick<ChangeRequest, "change"> & { readonly submission: Submission; readonly warnings: Diagnostic[] }> {
   const read = refusePlaceholders(await readFiles(context.caches, files));
@@ -62,6 +62,7 @@ export async function storePut(
     prune,
     skipped,
     expect,
+    isUnfiled: fromForm === true || undefined,
     repair: requestedRepair(repair, allTargets),
     allTargets: change.includeDrift === "include" || allTargets,
   };

@@ -1,8 +1,11 @@
 /** What a form needs to create or edit a service instance. It submits an ordinary put. */
+import { z } from "zod";
 import type { ServiceFormQuery } from "../../../contract/api/services/requests.ts";
 import type { ServiceForm } from "../../../contract/api/services/views.ts";
 import { digestOf } from "../../../graph/canonical-json.ts";
 import { documentKind, documentLabel } from "../../../plan/review/services/document-label.ts";
+import { KINDS } from "../../../resources/families.ts";
+import { NATIVE } from "../../../resources/kinds/native.ts";
 import type { DefinitionWrite, ServiceState } from "../../../services/desired-state.ts";
 import { isResource } from "../../../services/inputs/stored-text.ts";
 import { documentsOf } from "../../../services/instance-details.ts";
@@ -31,7 +34,12 @@ export async function serviceForm(
     const json = await storedJson(store.documents, used.document);
     return definitionForm(used, isExact ? json : await withoutLiterals(context, json), secrets);
   };
+  const instanceOf = async (service: ServiceState): Promise<ServiceForm["instance"]> => {
+    const text = await exportedInstanceText(store, service, present);
+    return { text, digest: digestOf(text), origin: service.details?.origin };
+  };
   if (serviceName === undefined) {
+    if (KINDS.has(name)) return kindForm(name);
     const newest = present.definitions.get(name);
     if (newest === undefined)
       throw notFound("unknown-definition", `there is no ${documentLabel(name)}`, "tenure definition list");
@@ -40,19 +48,27 @@ export async function serviceForm(
     return formOf(newest, secrets, await readsLiterals(store, reader));
   }
   const service = await findService(store, serviceName);
-  if (isResource(service))
-    throw badRequest(`${serviceName} is a resource document, which has no form; edit its file and put it again`);
+  const isExact = await readsLiterals(store, reader, service);
+  if (isResource(service)) {
+    const form = kindForm(service.definition.name);
+    // The `native` settings of a document may hold literal secrets.
+    return isExact ? { ...form, instance: await instanceOf(service) } : form;
+  }
   // A put takes the newest text of the version that the instance has.
   const newest = present.definitions.get(service.definition.name);
   const used = newest?.version === service.definition.version ? newest : service.definition;
   const related = [...documentsOf(service), ...(await withNested(store, [used], present))];
   const secrets = await hidden(related, service.targets);
-  const isExact = await readsLiterals(store, reader, service);
-  const text = await exportedInstanceText(store, isExact ? service : redacted(service, secrets), present);
-  return {
-    ...(await formOf(used, secrets, isExact)),
-    instance: { text, digest: digestOf(text), origin: service.details?.origin },
-  };
+  const instance = await instanceOf(isExact ? service : redacted(service, secrets));
+  return { ...(await formOf(used, secrets, isExact)), instance };
+}
+
+function kindForm(name: string): ServiceForm {
+  const kind = KINDS.get(name);
+  if (kind === undefined || name === NATIVE)
+    throw badRequest(`a ${name} document has no form; edit its file, or load configuration lines`);
+  const schema = z.toJSONSchema(kind.schema, { io: "input", unrepresentable: "any" });
+  return { definition: { name, version: "1" }, schema, secretParameters: [] };
 }
 
 function redacted(service: ServiceState, names: readonly string[]): ServiceState {

@@ -1,9 +1,13 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { parse } from "yaml";
+import { z } from "zod";
 import { displayedSchema } from "../../../console/pages/services/form/form-schema.ts";
 import { integerValue, yamlText, yamlValue } from "../../../console/pages/services/form/form-values.ts";
 import { SOURCE, documentOf, draftOf, problemsOf } from "../../../console/pages/services/form/instance-draft.ts";
+import { fieldTitle, kindSchema } from "../../../console/pages/services/form/kind-schema.ts";
 import { parameterValidator } from "../../../console/pages/services/form/validator.ts";
+import { CORE_KINDS } from "../../../resources/kinds.ts";
 import { readSubmission } from "../../../services/documents/documents.ts";
 import { checkParameters } from "../../../services/documents/parameters.ts";
 
@@ -135,3 +139,21 @@ test("a YANG type error is placed at the one parameter that has the invalid valu
   expect(pathFor({ servers: [{ port: 514 }, { port: 70000 }] })).toEqual(["parameters", "servers", 1, "port"]);
   expect(pathFor({ port: 70000, cost: 70000 })).toEqual([]);
 });
+
+test("a resource keeps its other members and its expressions, which only the server checks", () => {
+  const text = "kind: VLAN\nname: a\ntargets: [r1]\nfor: n in [1, 2]\nspec:\n  id: ${n}\n  name: old\n";
+  const draft = draftOf({ definition: { name: "VLAN", version: "1" }, secretParameters: [], instance: { text } });
+  const edited = { ...draft, parameters: { ...draft.parameters, name: "new" } };
+  expect(parse(documentOf(edited))).toEqual(parse(text.replace("old", "new")));
+  const validator = parameterValidator(kindSchema(z.toJSONSchema(CORE_KINDS.VLAN.schema, { io: "input" })), []);
+  expect(validator.rawValidation({}, edited.parameters).errors).toEqual([]);
+  expect(validator.rawValidation({}, { id: 5000 }).errors).toEqual([{ path: ["id"], message: "must be at most 4094" }]);
+});
+
+test.each([
+  ["routerId", "Router ID"],
+  ["ipv4", "IPv4"],
+  ["nativeVlan", "Native VLAN"],
+  ["vlans", "VLANs"],
+  ["peerAs", "Peer AS"],
+])("the field %s is labelled %s", (name, title) => expect(fieldTitle(name)).toBe(title));

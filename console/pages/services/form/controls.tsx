@@ -4,7 +4,7 @@ import { type ChangeEvent, type ReactNode, useState } from "react";
 import { visibleText } from "../../../../model/visible-text.ts";
 import { isPlaceholder, isReference } from "../../../../services/review/parameter-secrets.ts";
 import { useControl } from "./field.tsx";
-import { SHOWN_DEFAULT, keywordsOf } from "./form-schema.ts";
+import { SHOWN_DEFAULT, keywordsOf, listOf } from "./form-schema.ts";
 import { checkedValue, integerValue, isExact, scalarText, yamlText, yamlValue } from "./form-values.ts";
 
 type Props = FieldProps<unknown>;
@@ -66,7 +66,14 @@ export function TextControl(props: Props): ReactNode {
   return isMultiLine ? (
     <textarea {...shared} rows={4} onChange={onChange} />
   ) : (
-    <input {...shared} autoComplete="off" onChange={onChange} />
+    <>
+      <input {...shared} autoComplete="off" list={`${control.id}:examples`} onChange={onChange} />
+      <datalist id={`${control.id}:examples`}>
+        {listOf(schema.examples).map((each, index) => (
+          <option key={index} value={visibleText(scalarText(each))} />
+        ))}
+      </datalist>
+    </>
   );
 }
 
@@ -127,7 +134,7 @@ export function SecretControl(props: Props): ReactNode {
         // Uncontrolled, because React would copy the value into an attribute.
         <input {...control} key="value" type="password" autoComplete="new-password" onChange={read(String)} />
       )}
-      {takesReference && (
+      {takesReference && schema.type !== "object" && (
         <select aria-label={`Source of ${visibleText(name)}`} value={form} onChange={changeForm}>
           <option value="reference">Reference</option>
           <option value="value">Value, stored in clear text</option>

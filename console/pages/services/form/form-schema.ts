@@ -2,10 +2,13 @@
 import { type RJSFSchema, findSchemaDefinition } from "@rjsf/utils";
 import { entriesOf, isCollection } from "../../../../services/discovery/document-text.ts";
 
-type Keywords = Record<string, unknown>;
+export type Keywords = Record<string, unknown>;
 
 /** Holds `default`, which the library would write into the data. A default that is left unset follows its definition. */
 export const SHOWN_DEFAULT = "shownDefault";
+
+/** Marks a value that is typed in one line, although it can have several types. */
+export const ONE_LINE = "isOneLine";
 
 const MAPS = ["properties", "patternProperties", "dependentSchemas", "$defs", "definitions"];
 const SUBSCHEMAS = [
@@ -20,7 +23,7 @@ export function keywordsOf(schema: unknown): Keywords {
 }
 
 /** Changes each subschema, innermost first. */
-function mapSchema(schema: unknown, change: (keywords: Keywords) => Keywords): unknown {
+export function mapSchema(schema: unknown, change: (keywords: Keywords) => Keywords): unknown {
   if (Array.isArray(schema)) return schema.map((each) => mapSchema(each, change));
   if (!isCollection(schema)) return schema;
   const members = entriesOf(schema).map(([keyword, value]): [string, unknown] => {
@@ -30,11 +33,11 @@ function mapSchema(schema: unknown, change: (keywords: Keywords) => Keywords): u
   return change(Object.fromEntries(members));
 }
 
-function without(keywords: Keywords, names: readonly string[]): Keywords {
+export function without(keywords: Keywords, names: readonly string[]): Keywords {
   return Object.fromEntries(entriesOf(keywords).filter(([name]) => !names.includes(name)));
 }
 
-function listOf(value: unknown): readonly unknown[] {
+export function listOf(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
 

@@ -3,6 +3,7 @@ import type { PositionedValue } from "../../../../codec/yaml/positioned-value.ts
 import { readYamlDocument } from "../../../../codec/yaml/read-yaml.ts";
 import type { ServiceForm } from "../../../../contract/api/services/views.ts";
 import type { Diagnostic, SourcePosition } from "../../../../model/diagnostic.ts";
+import { isBuiltInKind } from "../../../../plan/review/services/document-label.ts";
 import { entriesOf, fieldText, isCollection } from "../../../../services/discovery/document-text.ts";
 import { type FieldPath, hideSecrets, restoreSecrets } from "../../../../services/review/parameter-secrets.ts";
 import { formValue, scalarText, writtenValue } from "./form-values.ts";
@@ -12,6 +13,7 @@ export interface Draft {
   readonly description: string;
   /** One name or selector on each line. */
   readonly targets: string;
+  /** Of a resource document, its `spec`. */
   readonly parameters: unknown;
   readonly secrets: readonly unknown[];
   readonly others: Readonly<Record<string, unknown>>;
@@ -26,26 +28,48 @@ export interface Problem {
 /** The file name in the server's diagnostics. */
 export const SOURCE = "console form";
 
+const IDENTITY_FIELDS = ["id", "name", "address", "prefix", "vni", "asn", "vrf"];
+const MAX_NAME = 63;
+
 export function draftOf({ definition, instance, secretParameters }: ServiceForm): Draft {
-  const stored =
-    instance === undefined ? { kind: "service", definition: definition.name } : formValue(parse(instance.text));
-  const { name, description, targets, parameters = {}, ...others } = Object.fromEntries(entriesOf(stored));
+  const isKind = isBuiltInKind(definition.name);
+  const empty = isKind ? { kind: definition.name } : { kind: "service", definition: definition.name };
+  const stored = instance === undefined ? empty : formValue(parse(instance.text));
+  const { name, description, targets, parameters = {}, spec = {}, ...others } = Object.fromEntries(entriesOf(stored));
   return {
     name: typeof name === "string" ? name : "",
     description: typeof description === "string" ? description : "",
     targets: Array.isArray(targets) ? targets.join("\n") : "",
-    ...hideSecrets(parameters, secretParameters),
+    ...(isKind ? { parameters: spec, secrets: [] } : hideSecrets(parameters, secretParameters)),
     others,
   };
 }
 
-export function documentOf({ name, description, targets, parameters, secrets, others }: Draft): string {
+export function isResourceDraft({ others }: Pick<Draft, "others">): boolean {
+  return others["kind"] !== "service";
+}
+
+/** The typed name. A resource without one is named after its object and first target: `vlan-40-sw1`. */
+export function serviceName(draft: Draft): string {
+  if (draft.name.trim() !== "" || !isResourceDraft(draft)) return draft.name.trim();
+  const spec = Object.fromEntries(entriesOf(draft.parameters));
+  const identity = IDENTITY_FIELDS.map((field) => spec[field]).find((value) => value !== undefined);
+  const words = [draft.others["kind"], identity, targetsOf(draft.targets)[0]].map(scalarText).join("-");
+  return words
+    .toLowerCase()
+    .replaceAll(/[^a-z\d]+/gu, "-")
+    .slice(0, MAX_NAME)
+    .replace(/-$/u, "");
+}
+
+export function documentOf(draft: Draft): string {
+  const { description, targets, parameters, secrets, others } = draft;
   const document = {
     ...others,
-    name: name.trim(),
+    name: serviceName(draft),
     description: description === "" ? undefined : description,
     targets: targetsOf(targets),
-    parameters: restoreSecrets(parameters, secrets),
+    [isResourceDraft(draft) ? "spec" : "parameters"]: restoreSecrets(parameters, secrets),
   };
   return entriesOf(writtenValue(document))
     .map(([key, value]) => fieldText(key, value))
@@ -63,9 +87,10 @@ export function problemsOf(diagnostics: readonly Diagnostic[], text: string): re
     const paths = places.flatMap((place) =>
       place.kind === "source" && place.position.source === SOURCE ? [pathAt(document, place.position) ?? []] : [],
     );
-    const path = paths.find((each) => each.length > 0) ?? impliedField(document, code, invalidValue);
+    const written = paths.find((each) => each.length > 0) ?? impliedField(document, code, invalidValue);
+    const path = written[0] === "spec" ? written.with(0, "parameters") : written;
     if (missingField !== undefined) return { path: [...path, missingField], message: "is required" };
-    const own = invalidField?.path === path.join(".") ? invalidField.problem : message;
+    const own = invalidField?.path === written.join(".") ? invalidField.problem : message;
     const hints = [
       ...(expected === undefined ? [] : [`expected ${expected}`]),
       ...(remedy === undefined ? [] : [remedy]),
@@ -87,7 +112,9 @@ function parameterWith(document: PositionedValue, text: string): FieldPath {
       matches(each, [...path, Array.isArray(value) ? Number(key) : key]),
     );
   };
-  const [only = [], other] = matches(formValue(document), []).filter(([field]) => field === "parameters");
+  const [only = [], other] = matches(formValue(document), []).filter(
+    ([field]) => field === "parameters" || field === "spec",
+  );
   return other === undefined ? only : [];
 }
 

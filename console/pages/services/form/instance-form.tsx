@@ -1,38 +1,49 @@
+import type { ValidatorType } from "@rjsf/utils";
 import { useMutation } from "@tanstack/react-query";
 import { type ChangeEvent, type ReactNode, type SyntheticEvent, useEffect, useRef, useState } from "react";
 import { Link, useNavigate } from "react-router";
 import type { ServiceForm } from "../../../../contract/api/services/views.ts";
 import { url } from "../../../api/request.ts";
-import { Failure, Notice } from "../../../components/feedback.tsx";
+import { Failure } from "../../../components/feedback.tsx";
 import { Card } from "../../../components/page-header.tsx";
-import { Text } from "../../../components/text.tsx";
+import { Sentence, Text } from "../../../components/text.tsx";
+import { ManagementOption } from "../../changes/management-option.tsx";
+import { type RequestDetails, RequestFields, requestBody } from "../../changes/request-fields.tsx";
 import { Field, Problems, fieldId, pathLabel, useControl } from "./field.tsx";
-import { type Draft, type Problem, draftOf, targetsOf } from "./instance-draft.ts";
+import { yamlText } from "./form-values.ts";
+import { type Draft, type Problem, draftOf, isResourceDraft, serviceName, targetsOf } from "./instance-draft.ts";
+import { kindSchema } from "./kind-schema.ts";
 import { ParameterForm } from "./parameter-form.tsx";
 import { type Submitted, submitDraft } from "./submit-draft.ts";
 import { parameterValidator } from "./validator.ts";
 
 const NO_PROBLEMS: readonly Problem[] = [];
 
-export function InstanceForm({ form }: { readonly form: ServiceForm }): ReactNode {
-  const [initial] = useState(() => draftOf(form));
-  const [validator] = useState(() => parameterValidator(form.schema, initial.secrets));
+interface FormProps {
+  readonly form: ServiceForm;
+  /** The devices of a new service, with commas between them. */
+  readonly devices: string;
+}
+
+export function InstanceForm({ form, devices }: FormProps): ReactNode {
+  const isNew = form.instance === undefined;
+  const [initial] = useState(() => ({ ...draftOf(form), ...(isNew && { targets: devices.replaceAll(",", "\n") }) }));
+  const isResource = isResourceDraft(initial);
+  const [schema] = useState(() => (isResource ? kindSchema(form.schema) : form.schema));
+  const [validator] = useState(() => parameterValidator(schema, initial.secrets));
   const [draft, setDraft] = useState(initial);
+  const [details, setDetails] = useState<RequestDetails>({});
+  const [allowsManagement, setAllowsManagement] = useState(false);
   const change = (fields: Partial<Draft>): void => {
     setDraft((before) => ({ ...before, ...fields }));
   };
   const navigate = useNavigate();
   const put = useMutation({
     mutationFn: async (): Promise<Submitted> => {
-      const { errors = [] } = validator.rawValidation<Problem>({}, draft.parameters);
-      const problems = [
-        ...(draft.name.trim() === "" ? [{ path: ["name"], message: "is required" }] : []),
-        ...(targetsOf(draft.targets).length === 0
-          ? [{ path: ["targets"], message: "needs a device or selector" }]
-          : []),
-        ...errors.map(({ path, message }) => ({ path: ["parameters", ...path], message })),
-      ];
-      return problems.length > 0 ? { kind: "refused", problems } : submitDraft(draft, form);
+      const problems = draftProblems(draft, validator);
+      if (problems.length > 0) return { kind: "refused", problems };
+      const permission = allowsManagement && ({ managementPath: "allow" } as const);
+      return submitDraft(draft, form, { mode: "plan", ...requestBody(details), ...permission });
     },
   });
   const submit = (event: SyntheticEvent): void => {
@@ -44,21 +55,20 @@ export function InstanceForm({ form }: { readonly form: ServiceForm }): ReactNod
     });
   };
   const problems = put.data?.kind === "refused" ? put.data.problems : NO_PROBLEMS;
-  const isNew = form.instance === undefined;
   return (
     <Problems value={problems}>
       <form className="stack instance-form" noValidate onSubmit={submit}>
-        {!isNew && <OriginWarning origin={form.instance.origin} name={initial.name} />}
+        {!isNew && <OriginHint origin={form.instance.origin} />}
         <Summary problems={problems} />
         <fieldset className="stack" disabled={put.isPending}>
-          <Card title="Instance">
+          <Card title="Service">
             <InstanceFields draft={draft} isNew={isNew} onChange={change} />
           </Card>
-          <Card title="Parameters">
+          <Card title={isResource ? "Settings" : "Parameters"}>
             <div className="padded">
               <ParameterForm
-                schema={form.schema}
-                secretNames={form.secretParameters}
+                schema={schema}
+                secretNames={isResource ? undefined : form.secretParameters}
                 validator={validator}
                 initial={initial.parameters}
                 onChange={(parameters) => {
@@ -67,10 +77,16 @@ export function InstanceForm({ form }: { readonly form: ServiceForm }): ReactNod
               />
             </div>
           </Card>
+          <Card title="Request">
+            <div className="stack padded">
+              <RequestFields value={details} onChange={setDetails} />
+            </div>
+          </Card>
           <Failure error={put.error} />
+          <ManagementOption error={put.error} isAllowed={allowsManagement} onChange={setAllowsManagement} />
           <div className="row">
             <button type="submit" className="primary">
-              Create plan
+              Submit for approval
             </button>
             <Link className="button" to={isNew ? "/services" : url`/services/${initial.name}`}>
               Cancel
@@ -85,16 +101,26 @@ export function InstanceForm({ form }: { readonly form: ServiceForm }): ReactNod
   );
 }
 
-/** A single file leaves no origin, so its absence does not show that there is no file. */
-function OriginWarning({ origin, name }: { readonly origin: string | undefined; readonly name: string }): ReactNode {
-  const advice = `Make the same change there, or write a new file with: tenure service export ${name} --out DIR`;
-  if (origin === undefined)
-    return <p className="hint">If a file defines this instance, the next put of that file overwrites this edit.</p>;
-  const lines = [
-    `It was put from ${origin}. Merges and directory puts keep this edit until its document changes there. That, a repair, or a put of its file alone overwrites this edit.`,
-    advice,
+function draftProblems(draft: Draft, validator: ValidatorType<unknown>): readonly Problem[] {
+  const { errors = [] } = validator.rawValidation<Problem>({}, draft.parameters);
+  return [
+    ...(serviceName(draft) === "" ? [{ path: ["name"], message: "is required" }] : []),
+    ...(targetsOf(draft.targets).length === 0 ? [{ path: ["targets"], message: "needs a device or selector" }] : []),
+    ...errors.map(({ path, message }) => ({ path: ["parameters", ...path], message })),
   ];
-  return <Notice tone="warn" title="This instance comes from files" lines={lines} />;
+}
+
+/** A single file leaves no origin, so its absence does not show that there is no file. */
+function OriginHint({ origin }: { readonly origin: string | undefined }): ReactNode {
+  const text =
+    origin === undefined
+      ? "If a file defines this service, the next put of that file overwrites this edit."
+      : `This service has a file in ${origin}. After the change, “tenure pull” writes this edit there.`;
+  return (
+    <p className="hint">
+      <Sentence>{text}</Sentence>
+    </p>
+  );
 }
 
 interface FieldsProps {
@@ -104,8 +130,9 @@ interface FieldsProps {
 }
 
 function InstanceFields({ draft, isNew, onChange }: FieldsProps): ReactNode {
+  const isResource = isResourceDraft(draft);
   const [name, targets, description] = [
-    useControl(["name"], true),
+    useControl(["name"], !isResource),
     useControl(["targets"], true),
     useControl(["description"]),
   ];
@@ -118,24 +145,43 @@ function InstanceFields({ draft, isNew, onChange }: FieldsProps): ReactNode {
   const plain = { spellCheck: false, autoCapitalize: "off", autoComplete: "off" };
   return (
     <div className="fields padded">
-      {isNew && (
-        <Field path={["name"]} label="Name" hint="Lower-case letters, digits and hyphens." required>
-          <input {...name} {...bound("name")} {...plain} />
-        </Field>
-      )}
       <Field
         path={["targets"]}
-        label="Targets"
-        hint="One device name or selector on each line, such as role=leaf,site=ams."
+        label="Devices"
+        hint={`One name or selector on each line, such as role=leaf,site=ams. ${reachText(draft)}`}
         required
       >
         <textarea {...targets} {...bound("targets")} {...plain} className="targets" rows={3} />
       </Field>
-      <Field path={["description"]} label="Description">
-        <textarea {...description} {...bound("description")} rows={1} />
-      </Field>
+      {isNew && (
+        <Field
+          path={["name"]}
+          label="Service name"
+          hint="Lower-case letters, digits and hyphens."
+          required={!isResource}
+        >
+          <input {...name} {...bound("name")} {...plain} placeholder={serviceName(draft)} />
+        </Field>
+      )}
+      {!isResource && (
+        <Field path={["description"]} label="Description">
+          <textarea {...description} {...bound("description")} rows={1} />
+        </Field>
+      )}
     </div>
   );
+}
+
+/** The form does not edit `for` and `when`, but they decide what the edit reaches. */
+function reachText({ others }: Draft): string {
+  const rules = ["for", "when"].filter((key) => key in others).map((key) => `${key} ${yamlText(others[key])}`);
+  return rules.length === 0 ? "The change applies to all of them." : `The change applies ${rules.join(", ")}.`;
+}
+
+const LABELS: Readonly<Record<string, string>> = { name: "Service name", targets: "Devices" };
+
+function problemLabel([first = "", ...rest]: Problem["path"]): string {
+  return first === "parameters" && rest.length > 0 ? pathLabel(rest) : (LABELS[first] ?? String(first));
 }
 
 /** Lists every problem, also one that belongs to no visible field, and takes the focus. */
@@ -159,9 +205,7 @@ function Summary({ problems }: { readonly problems: readonly Problem[] }): React
             {path.length > 0 && (
               <>
                 <a href={`#${fieldId(path)}`} onClick={goTo(path)}>
-                  <Text>
-                    {pathLabel(path[0] === "parameters" && path.length > 1 ? path.slice(1) : path.slice(0, 1))}
-                  </Text>
+                  <Text>{problemLabel(path)}</Text>
                 </a>
                 {": "}
               </>

@@ -14,12 +14,12 @@ import { type ReactNode, createContext, use, useMemo, useState } from "react";
 import { entriesOf, isCollection } from "../../../../services/discovery/document-text.ts";
 import { isPlaceholder, isReference, isSecretField } from "../../../../services/review/parameter-secrets.ts";
 import { ChoiceControl, SecretControl, TextControl, YamlControl, choicesOf } from "./controls.tsx";
-import { displayedSchema } from "./form-schema.ts";
+import { ONE_LINE, displayedSchema } from "./form-schema.ts";
 import { TEMPLATES } from "./templates.tsx";
 
 const { SchemaField } = getDefaultRegistry<unknown>().fields;
 const CONTROLS = { choice: ChoiceControl, text: TextControl, secret: SecretControl, yaml: YamlControl };
-const SecretNames = createContext<readonly string[]>([]);
+const SecretNames = createContext<readonly string[] | undefined>(undefined);
 
 /** Only what the user enters gets into the data. */
 const NO_DEFAULTS = {
@@ -31,7 +31,8 @@ const NO_DEFAULTS = {
 
 interface ParameterFormProps {
   readonly schema: unknown;
-  readonly secretNames: readonly string[];
+  /** Undefined if the schema takes secrets only as references. */
+  readonly secretNames: readonly string[] | undefined;
   readonly validator: ValidatorType<unknown>;
   readonly initial: unknown;
   readonly onChange: (parameters: unknown) => void;
@@ -66,7 +67,8 @@ function translate(text: TranslatableString, parameters?: string[]): string {
 function ParameterField(props: FieldProps<unknown>): ReactNode {
   const { registry, formData: value, fieldPathId } = props;
   const schema = registry.schemaUtils.retrieveSchema(isCollection(props.schema) ? props.schema : {}, value);
-  const isSecret = isSecretField(fieldPathId.path, use(SecretNames));
+  const secretNames = use(SecretNames);
+  const isSecret = secretNames !== undefined && isSecretField(fieldPathId.path, secretNames);
   // A control must not change its kind while the user types.
   const [first] = useState(() => controlFor(schema, value, isSecret));
   const control = isPlaceholder(value) && first !== "yaml" ? "secret" : first;
@@ -108,7 +110,7 @@ function controlFor(schema: RJSFSchema, value: unknown, isSecret: boolean): keyo
       : "yaml";
   }
   if (isCollection(value)) return "yaml";
-  if (type === "integer" || type === "number") return "text";
+  if (type === "integer" || type === "number" || ONE_LINE in schema) return "text";
   if (isSecret || isPlaceholder(value)) return "secret";
   return type === "string" ? "text" : "yaml";
 }

@@ -2,17 +2,26 @@
 import type { ServiceForm } from "../../../../contract/api/services/views.ts";
 import { ApiError, api } from "../../../api/request.ts";
 import { finished } from "../../../api/submissions.ts";
-import { type Draft, type Problem, SOURCE, documentOf, problemsOf } from "./instance-draft.ts";
+import type { SentOptions } from "../../propose/checked-request.ts";
+import {
+  type Draft,
+  type Problem,
+  SOURCE,
+  documentOf,
+  isResourceDraft,
+  problemsOf,
+  serviceName,
+} from "./instance-draft.ts";
 
 export type Submitted =
   | { readonly kind: "planned"; readonly plan: string }
   | { readonly kind: "refused"; readonly problems: readonly Problem[] };
 
-export async function submitDraft(draft: Draft, form: ServiceForm): Promise<Submitted> {
-  const expect = [{ service: draft.name.trim(), digest: form.instance?.digest }];
+export async function submitDraft(draft: Draft, form: ServiceForm, options: SentOptions): Promise<Submitted> {
+  const expect = [{ service: serviceName(draft), digest: form.instance?.digest }];
   const text = documentOf(draft);
   try {
-    const body = { files: [{ name: SOURCE, text }], expect, mode: "plan" } as const;
+    const body = { files: [{ name: SOURCE, text }], expect, fromForm: isResourceDraft(draft), ...options };
     const view = await finished(await api.call("POST /v1/services", { body }));
     if (view.kind === "compiled") throw new Error("The server compiled the instance, but made no plan.");
     return { kind: "planned", plan: view.plan.plan };

@@ -40,7 +40,9 @@ export function parameterValidator(definitionSchema: unknown, secrets: readonly 
   };
   const problems = (data: unknown): Problem[] => {
     const unreadable = unreadablePaths(data).map((path) => ({ path, message: "is not valid YAML" }));
-    return unreadable.length > 0 ? unreadable : check(root, data).flatMap((unit) => problemOf(unit, root) ?? []);
+    if (unreadable.length > 0) return unreadable;
+    const found = check(root, data).flatMap((unit) => problemOf(unit, root) ?? []);
+    return found.filter(({ path }) => !isExpression(keywordAt(data, path.map(String))));
   };
   return {
     isValid: (schema, data, { $defs }) => check({ ...($defs && { $defs }), ...schema }, data).length === 0,
@@ -50,6 +52,11 @@ export function parameterValidator(definitionSchema: unknown, secrets: readonly 
       return { errors, errorSchema: toErrorSchema(errors) };
     },
   };
+}
+
+/** The server checks its result. */
+function isExpression(value: unknown): boolean {
+  return typeof value === "string" && value.includes("${");
 }
 
 function problemOf(

@@ -1,4 +1,4 @@
-/** A port edit creates services that belong to a directory, although no file has them until the next pull. */
+/** Port edits and forms create services that belong to a directory, although no file has them until the next pull. */
 import type { Diagnostic } from "../../../../model/diagnostic.ts";
 import { namesText } from "../../../../plan/text/value-text.ts";
 import type { ServiceState } from "../../../../services/desired-state.ts";
@@ -27,5 +27,5 @@ export function checkUnfiled(
   if (errors.length > 0) throw refusal(errors);
   if (unfiled.length === 0) return [];
   const names = namesText(unfiled.map(({ name }) => name));
-  return [`Port edits created services that are in no file yet, and stay: ${names}. Run: tenure pull DIR`];
+  return [`These new services are in no file yet, and stay: ${names}. Run: tenure pull DIR`];
 }

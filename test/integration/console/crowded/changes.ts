@@ -184,25 +184,25 @@ export function changeTests(world) {
     await author.goto("services/new");
     await author.getByRole("link", { name: "tenant-network-attachment" }).click();
     await field("subnet").fill("300");
-    await button(author, "Create plan").click();
+    await button(author, "Submit for approval").click();
     await expectProblem("subnet", "must be at most 254");
     await expectProblem("tenant", "is required");
     await expectLayout(author, "form-new");
 
-    await field("Name").fill(TENANTS[0]);
-    await field("Targets").fill("no-such-device");
+    await field("Service name").fill(TENANTS[0]);
+    await field("Devices").fill("no-such-device");
     await field("tenant").fill("museum");
     await field("subnet").fill("9");
     await field("subnet").press("Enter");
-    await expectProblem("Name", "exists");
-    await field("Name").fill("museum");
-    await button(author, "Create plan").click();
-    await expectProblem("Targets", "no-such-device");
+    await expectProblem("Service name", "exists");
+    await field("Service name").fill("museum");
+    await button(author, "Submit for approval").click();
+    await expectProblem("Devices", "no-such-device");
 
-    await field("Targets").fill(LIVE[0]);
+    await field("Devices").fill(LIVE[0]);
     await button(author, "Add entry: gateways").click();
     await field("gateways 1").fill("77");
-    await button(author, "Create plan").click();
+    await button(author, "Submit for approval").click();
     const plan = await openedPlan();
     await expectText(card(author, "Changes"), "10.9.77.1");
     expect(plan).toMatchObject({ title: "create service museum", state: "waiting" });
@@ -217,11 +217,11 @@ export function changeTests(world) {
     await author.goto("services/border-management");
     await expectText(card(author, "Parameters"), "(secret 1)");
     await author.getByRole("link", { name: "Edit" }).click();
-    await expectText(author.locator(".notice.warn"), /network\/border[^]*overwrites this edit/u);
+    await expectText(author.locator(".instance-form"), /network\/border[^]*tenure pull/u);
     expect(await field("circuit").inputValue()).toBe("18446744073709551615");
     expect(await author.content()).not.toContain("correct-horse");
     await expectLayout(author, "form-edit");
-    await button(author, "Create plan").click();
+    await button(author, "Submit for approval").click();
     await expectText(card(author, "Review"), "No changes");
     const { digest } = (await site.api.get("/service-form", { service: "border-management" })).instance;
     const files = [{ name: "form", text: before.replace("contact: noc", "contact: night") }];
@@ -230,11 +230,11 @@ export function changeTests(world) {
 
     await author.goto("services/border-management/edit");
     await field("port").first().fill("70000");
-    await button(author, "Create plan").click();
+    await button(author, "Submit for approval").click();
     await expectProblem("port", "70000");
     await field("port").first().fill("");
     await field("contact").fill("core");
-    await button(author, "Create plan").click();
+    await button(author, "Submit for approval").click();
     const plan = await openedPlan();
     expect(await author.content()).not.toContain("correct-horse");
     await apply(plan);

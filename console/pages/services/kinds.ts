@@ -1,0 +1,30 @@
+/** The built-in kinds that have a form, in the order in which they are offered. */
+import type { CORE_KINDS } from "../../../resources/kinds.ts";
+
+export const KIND_PURPOSES: Readonly<Record<keyof typeof CORE_KINDS, string>> = {
+  VLAN: "A VLAN and its name",
+  Interface: "A loopback, VLAN interface or subinterface. Edit a port on its device’s page",
+  LAG: "A port channel and its members",
+  ACL: "An access list, and the interfaces that use it",
+  StaticRoute: "A static route",
+  VRF: "A routing instance",
+  NTP: "Time servers",
+  DNS: "Name servers and search domains",
+  Syslog: "Log servers",
+  SNMP: "Contact, location and communities",
+  User: "A local account",
+  Banner: "The login banner and the message of the day",
+  LLDP: "Neighbor discovery",
+  OSPF: "An OSPF process with its areas",
+  ISIS: "An IS-IS process",
+  BGP: "A BGP process",
+  BGPPeer: "A BGP neighbor",
+  BGPGroup: "A peer group",
+  BGPDynamicPeer: "A range or an interface on which BGP accepts neighbors",
+  PrefixList: "A prefix list",
+  CommunityList: "A list of BGP communities",
+  ASPathList: "A list of AS path patterns",
+  RoutingPolicy: "A route map or policy statement",
+  VTEP: "The source of VXLAN tunnels",
+  EVPNInstance: "A VLAN or VRF in an EVPN fabric",
+};
