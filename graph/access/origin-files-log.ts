@@ -18,6 +18,8 @@ export interface FiledService {
   /** The version of its definition, if it names one. */
   readonly version?: string | undefined;
   readonly pinned?: true | undefined;
+  /** The revision at which this record last changed, so that a file which returns to an earlier text has a new record. */
+  readonly since?: number | undefined;
 }
 
 /** Also a pool, compliance rule or vendor document. */

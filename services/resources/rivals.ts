@@ -4,14 +4,15 @@ import { appendTo } from "../../model/grouped.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 import type { DeviceId, ServiceState } from "../desired-state.ts";
 import { subjectText } from "../discovery/findings.ts";
+import { isResource } from "../inputs/stored-text.ts";
 import { type ResourceSummary, resourcesOn } from "../instance-details.ts";
 import { objectKey } from "./predecessors.ts";
 
 export type RivalDiagnosticCode = "object-has-service";
 
-type Service = Pick<ServiceState, "name" | "details">;
+type Service = Pick<ServiceState, "name" | "definition" | "details">;
 
-/** An error for each stored service that has an object which `service` gains. */
+/** An error for each stored service that has an object which `service` gains. Instances of templates may share objects. */
 export function rivalErrors(
   service: Service,
   stored: ReadonlyMap<string, ServiceState>,
@@ -19,7 +20,8 @@ export function rivalErrors(
 ): readonly Diagnostic<RivalDiagnosticCode>[] {
   const errors: Diagnostic<RivalDiagnosticCode>[] = [];
   const gained = gainedObjects(service, stored.get(service.name));
-  for (const other of stored.values()) {
+  const others = [...stored.values()].filter((other) => isResource(service) || isResource(other));
+  for (const other of others) {
     const devices = new Map<string, string[]>();
     for (const { device, object } of gained)
       if (has(other, device, object)) appendTo(devices, subjectText(object), deviceName(device));

@@ -83,7 +83,7 @@ export function PortAction({ device, port: { name, desired, obstacle, owners }, 
       </button>
     );
   const template = owners.find(({ kind }) => kind === "template");
-  if (template !== undefined) return <Link to={url`/services/${template.service}/edit`}>Edit its service</Link>;
+  if (template !== undefined) return <Link to={url`/services/${template.service}`}>Open its service</Link>;
   return (
     <Link to={url`/propose?devices=${device}`} title={`No form, because ${obstacle}`}>
       Propose a change

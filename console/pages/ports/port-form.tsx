@@ -9,8 +9,9 @@ import { finished } from "../../api/submissions.ts";
 import { Notice, errorLines } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
 import { Sentence } from "../../components/text.tsx";
-import { ManagementOption, refusalCodes } from "../changes/management-option.tsx";
 import { type RequestDetails, RequestFields, requestBody } from "../changes/request-fields.tsx";
+import type { Permissions } from "../propose/checked-request.ts";
+import { RefusalOptions, causesOf } from "../propose/permission-fields.tsx";
 import { type Touched, changesOf, draftOf, keptFields } from "./port-draft.ts";
 import { PortFields } from "./port-fields.tsx";
 import type { Vlans } from "./vlan-fields.tsx";
@@ -35,7 +36,7 @@ function refusalLines(error: Error | null): readonly string[] {
 export function PortForm({ device, ports, vlans, onReload, onClose }: FormProps): ReactNode {
   const navigate = useNavigate();
   const [details, setDetails] = useState<RequestDetails>({});
-  const [allowsManagement, setAllowsManagement] = useState(false);
+  const [permissions, setPermissions] = useState<Permissions>({});
   const settings = ports.flatMap(({ desired }) => desired ?? []);
   const initial = draftOf(settings);
   const [touched, setTouched] = useState<Touched>({ fields: {}, over: initial });
@@ -46,13 +47,12 @@ export function PortForm({ device, ports, vlans, onReload, onClose }: FormProps)
   const submit = useMutation({
     mutationFn: async () => {
       const expected = ports.map(({ name, digest }) => ({ name, expect: digest }));
-      const permission = allowsManagement && ({ managementPath: "allow" } as const);
-      const body = { ports: expected, changes, mode: "plan", ...requestBody(details), ...permission } as const;
+      const body = { ports: expected, changes, mode: "plan", ...requestBody(details), ...permissions } as const;
       return finished(await api.call("POST /v1/devices/:device/ports", { params: { device }, body }));
     },
     onSuccess: (view) => view.kind === "planned" && navigate(url`/plans/${view.plan.plan}`),
   });
-  const codes = refusalCodes(submit.error);
+  const codes = causesOf(submit.error);
   const names = ports.map(({ name }) => name);
   const drifted = ports.flatMap(({ name, differs }) => (differs === true ? name : []));
   const isChanged = Object.keys(changes).length > 0;
@@ -89,7 +89,7 @@ export function PortForm({ device, ports, vlans, onReload, onClose }: FormProps)
         <hr />
         <RequestFields value={details} onChange={setDetails} />
         <Notice tone="bad" title="Not submitted" lines={refusalLines(submit.error)} />
-        <ManagementOption error={submit.error} isAllowed={allowsManagement} onChange={setAllowsManagement} />
+        <RefusalOptions error={submit.error} value={permissions} onChange={setPermissions} />
         <div className="row">
           <button type="submit" className="primary" disabled={!isChanged} aria-disabled={submit.isPending}>
             {submit.isPending ? "Planning…" : "Submit for approval"}

@@ -38,10 +38,11 @@ const OFFERS: Readonly<Record<keyof Permissions, Offer>> = {
   },
 };
 
-function causesOf(error: Error | null): readonly (string | undefined)[] {
+/** The codes of an error, its reasons and its diagnostics. */
+export function causesOf(error: Error | null): readonly (string | undefined)[] {
   if (!(error instanceof ApiError)) return [];
   const { code, reasons = [], diagnostics = [] } = error.body;
-  return [code, ...reasons.map((each) => each.code), ...diagnostics.map(({ reason }) => reason)];
+  return [code, ...reasons.map((each) => each.code), ...diagnostics.flatMap((each) => [each.code, each.reason])];
 }
 
 interface FieldsProps {
@@ -54,20 +55,40 @@ interface FieldsProps {
 export function PermissionFields({ request, names }: FieldsProps): ReactNode {
   const { permissions, checked, checkError, submitError } = request;
   const causes = [...causesOf(submitError ?? checkError), checked?.review.leavesDrift ? "drift" : undefined];
-  const offered = names.filter((name) => permissions[name] !== undefined || causes.includes(OFFERS[name].cause));
-  if (offered.length === 0 || request.isOutdated) return null;
+  if (request.isOutdated) return null;
   return (
-    <fieldset className="permissions" aria-label="Options" disabled={request.isSubmitting}>
+    <Options {...{ names, causes }} value={permissions} isDisabled={request.isSubmitting} onChange={request.check} />
+  );
+}
+
+interface ChoiceProps {
+  readonly value: Permissions;
+  readonly onChange: (permissions: Permissions) => void;
+}
+
+/** For a form that is submitted without a check. `error` is that of its last submission. */
+export function RefusalOptions({ error, ...choice }: ChoiceProps & { readonly error: Error | null }): ReactNode {
+  return <Options {...choice} names={["managementPath", "unmatchedLines", "policy"]} causes={causesOf(error)} />;
+}
+
+interface OptionsProps extends ChoiceProps, Pick<FieldsProps, "names"> {
+  readonly causes: readonly (string | undefined)[];
+  readonly isDisabled?: boolean;
+}
+
+function Options({ names, causes, value, isDisabled, onChange }: OptionsProps): ReactNode {
+  const offered = names.filter((name) => value[name] !== undefined || causes.includes(OFFERS[name].cause));
+  if (offered.length === 0) return null;
+  return (
+    <fieldset className="permissions" aria-label="Options" disabled={isDisabled}>
       {offered.map((name) => {
         const { grants, label, hint } = OFFERS[name];
         return (
           <label key={name}>
             <input
               type="checkbox"
-              checked={permissions[name] !== undefined}
-              onChange={({ target }) =>
-                request.check({ ...permissions, ...(target.checked ? grants : { [name]: undefined }) })
-              }
+              checked={value[name] !== undefined}
+              onChange={({ target }) => onChange({ ...value, ...(target.checked ? grants : { [name]: undefined }) })}
             />
             <span>
               <strong>{label}</strong> <span className="hint">{hint}</span>

@@ -3,6 +3,7 @@ import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { Link, useParams, useSearchParams } from "react-router";
 import type { ServiceFormQuery } from "../../../contract/api/services/requests.ts";
+import type { ServiceDetail } from "../../../contract/api/services/views.ts";
 import { isBuiltInKind } from "../../../plan/review/services/document-label.ts";
 import { useRoute } from "../../api/queries.ts";
 import { api } from "../../api/request.ts";
@@ -12,7 +13,7 @@ import { Card, PageHeader } from "../../components/page-header.tsx";
 import { Table } from "../../components/table.tsx";
 import { Name, Text } from "../../components/text.tsx";
 import { queryString, useFilter } from "../../components/url-state.ts";
-import { useRole } from "../identity/session.ts";
+import { useRole, useRoleOnAll } from "../identity/session.ts";
 import { KIND_PURPOSES } from "./kinds.ts";
 import { OverrideTable } from "./overrides.tsx";
 import { Service } from "./service-page.tsx";
@@ -93,13 +94,16 @@ function FormPage({ title, query }: { readonly title: string; readonly query: Se
     </>
   );
   const [devices] = useFilter("devices");
+  const params = { service: query.service ?? "" };
+  const service = useRoute("GET /v1/services/:service", { params }, { enabled: query.service !== undefined }).data;
+  const mayEdit = useRoleOnAll("operator", service?.targets ?? []);
   // Only a user who may change a resource document gets its text.
   const isWithheld = query.service !== undefined && loaded.isSuccess && loaded.data.form.instance === undefined;
-  const isOperator = useRole("operator") && !isWithheld;
+  const isOperator = useRole("operator") && !isWithheld && (service === undefined || mayEdit);
   return (
     <>
       <PageHeader title={title} about={about} />
-      {query.service !== undefined && <OverrideWarning service={query.service} />}
+      <OverrideWarning overrides={service?.overrides} />
       {isOperator ? (
         <Loaded query={loaded}>{({ form, InstanceForm }) => <InstanceForm form={form} devices={devices} />}</Loaded>
       ) : (
@@ -109,8 +113,7 @@ function FormPage({ title, query }: { readonly title: string; readonly query: Se
   );
 }
 
-function OverrideWarning({ service }: { readonly service: string }): ReactNode {
-  const { overrides } = useRoute("GET /v1/services/:service", { params: { service } }).data ?? {};
+function OverrideWarning({ overrides }: Pick<ServiceDetail, "overrides">): ReactNode {
   if (overrides === undefined) return null;
   return (
     <Card title="Other changes have overridden this service">

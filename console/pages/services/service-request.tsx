@@ -7,8 +7,9 @@ import { api, url } from "../../api/request.ts";
 import { finished } from "../../api/submissions.ts";
 import { Notice, errorLines } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
-import { ManagementOption } from "../changes/management-option.tsx";
 import { type RequestDetails, RequestFields, requestBody } from "../changes/request-fields.tsx";
+import type { Permissions } from "../propose/checked-request.ts";
+import { RefusalOptions } from "../propose/permission-fields.tsx";
 
 export type ServiceAction = "remove" | "refresh";
 
@@ -32,11 +33,10 @@ interface RequestProps {
 export function ServiceRequest({ service: { name }, action, onClose }: RequestProps): ReactNode {
   const navigate = useNavigate();
   const [details, setDetails] = useState<RequestDetails>({});
-  const [allowsManagement, setAllowsManagement] = useState(false);
+  const [permissions, setPermissions] = useState<Permissions>({});
   const submit = useMutation({
     mutationFn: async () => {
-      const permission = allowsManagement && ({ managementPath: "allow" } as const);
-      const body = { mode: "plan", ...requestBody(details), ...permission } as const;
+      const body = { mode: "plan", ...requestBody(details), ...permissions } as const;
       const started =
         action === "remove"
           ? api.call("POST /v1/services/:service/removal", { params: { service: name }, body })
@@ -57,7 +57,7 @@ export function ServiceRequest({ service: { name }, action, onClose }: RequestPr
         <p>{TEXTS[action].about}</p>
         <RequestFields value={details} onChange={setDetails} />
         <Notice tone="bad" title="Not submitted" lines={submit.error === null ? [] : errorLines(submit.error)} />
-        <ManagementOption error={submit.error} isAllowed={allowsManagement} onChange={setAllowsManagement} />
+        <RefusalOptions error={submit.error} value={permissions} onChange={setPermissions} />
         <div className="row">
           <button type="submit" className="primary" aria-disabled={submit.isPending}>
             {submit.isPending ? "Planning…" : "Submit for approval"}

@@ -7,7 +7,7 @@ import { type PutDocuments, readDocuments } from "./put-documents.ts";
 import { putNotes } from "./put-notes.ts";
 import { type PutTerms, presentState } from "./put-state.ts";
 import { putWarnings } from "./put-warnings.ts";
-import { refuseRivals, withUnfiledServices } from "./unfiled-put.ts";
+import { unfiledPut } from "./unfiled-put.ts";
 
 /** The scope and the guards follow in `proposals.ts`, as for every change. */
 export async function compilePut(
@@ -15,11 +15,10 @@ export async function compilePut(
   submission: SubmissionDocument,
   terms: PutTerms = {},
 ): Promise<CompiledSubmission> {
-  const read = await readDocuments(context, submission, terms);
-  const documents = submission.isUnfiled ? withUnfiledServices(read) : read;
+  const documents = await readDocuments(context, submission, terms);
   const request = { ...documents, unread: new Set(terms.unread?.map(({ device }) => device)) };
-  const proposed = orRefuse(await put(request, presentState(context, documents, terms)));
-  if (submission.isUnfiled) refuseRivals(proposed, documents);
+  const present = presentState(context, documents, terms);
+  const proposed = submission.isUnfiled ? await unfiledPut(request, present) : orRefuse(await put(request, present));
   return finishPut(documents, proposed);
 }
 

@@ -1,12 +1,21 @@
-/** A put of documents that are in no file, as the form of a built-in kind makes it. */
+/** A put of documents that are in no file, as the console's form makes it. */
 import { mainOrigin } from "../../../services/documents/origins.ts";
-import type { ProposedPut } from "../../../services/put/put.ts";
+import type { PresentState } from "../../../services/put/present-state.ts";
+import { type ProposedPut, put } from "../../../services/put/put.ts";
 import { rivalErrors } from "../../../services/resources/rivals.ts";
-import { refusal } from "../../inventory/compile-context.ts";
+import { orRefuse, refusal } from "../../inventory/compile-context.ts";
 import type { PutDocuments } from "./put-documents.ts";
 
+export async function unfiledPut(documents: PutDocuments, present: PresentState): Promise<ProposedPut> {
+  // Without a file, a document cannot repeat a put that was reverted.
+  const { history: _history, ...state } = present;
+  const proposed = orRefuse(await put(withUnfiledServices(documents), state));
+  refuseRivals(proposed, documents);
+  return proposed;
+}
+
 /** Marks each new service for the next pull. */
-export function withUnfiledServices(documents: PutDocuments): PutDocuments {
+function withUnfiledServices(documents: PutDocuments): PutDocuments {
   const { instances, stored, submission } = documents;
   const added = instances.filter(({ written }) => !stored.has(written.name));
   const unfiled = added.map(({ written: { name }, targets }) => ({
@@ -17,7 +26,7 @@ export function withUnfiledServices(documents: PutDocuments): PutDocuments {
   return { ...documents, submission: { ...submission, unfiled } };
 }
 
-export function refuseRivals({ proposal }: ProposedPut, { instances, stored, records }: PutDocuments): void {
+function refuseRivals({ proposal }: ProposedPut, { instances, stored, records }: PutDocuments): void {
   const submitted = new Set(instances.map(({ written }) => written.name));
   const names = new Map(records.map(({ id, name }) => [id, name]));
   const errors = proposal.body.services

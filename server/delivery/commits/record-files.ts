@@ -98,9 +98,10 @@ export async function recordFiles(
     const given = withinScope(scope, "definitions", filed.definitions, lastDefinitions);
     const definitions = definitionsAfter(table.definitions, { directories, given, stored: present });
     const inPlace = withinScope(scope, "services", filed.inPlace, table.services?.filter(isPut));
-    const services = servicesAfter(table.services ?? [], directories, inPlace);
+    const known = table.services ?? [];
+    const services = dated(servicesAfter(known, directories, inPlace), known, revision);
     const puts = putsAfter(table.puts ?? [], directories ?? [], revision);
-    const recorded = canonicalJson([table.definitions, table.services ?? [], table.puts ?? []]);
+    const recorded = canonicalJson([table.definitions, known, table.puts ?? []]);
     const isSame = canonicalJson([definitions, services, puts]) === recorded;
     return isSame && origins.length === 0 ? undefined : { origins, definitions, services, puts };
   });
@@ -138,6 +139,20 @@ function servicesAfter(
   const files = new Map(given.map((each) => [placeOf(each), each]));
   const others = known.filter((each) => !isPut(each)).map((each) => files.get(placeOf(each)) ?? each);
   return [...others, ...given.filter(isPut)];
+}
+
+function dated(
+  rows: readonly FiledService[],
+  known: readonly FiledService[],
+  revision: number,
+): readonly FiledService[] {
+  const keyOf = (row: FiledService): string => JSON.stringify([row.name, row.directory]);
+  const earlier = new Map(known.map((row) => [keyOf(row), row]));
+  return rows.map((row) => {
+    const old = earlier.get(keyOf(row));
+    const isSame = old === row || (old && canonicalJson({ ...row, since: old.since }) === canonicalJson(old));
+    return old !== undefined && isSame ? old : { ...row, since: revision };
+  });
 }
 
 /** For a commit that an earlier release applied. Does nothing if its plan was pruned. */

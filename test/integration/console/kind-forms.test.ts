@@ -27,6 +27,7 @@ async function submitAndApply(): Promise<string[]> {
   await button("Submit for approval").click();
   await page.waitForURL(/\/plans\/p-/u);
   const plan = await site.plan(/p-\w+$/u.exec(new URL(page.url()).pathname)![0]);
+  expect(plan.leavesBehind, "the review says that Git will be behind").toEqual([network.origin]);
   expect(await site.apply(plan)).toMatchObject({ state: "applied" });
   const after = lines();
   return [
@@ -100,10 +101,30 @@ describePeer("forms of built-in kinds", missingChromium, () => {
     expect(await submitAndApply()).toEqual(["+kf2 logging host 192.0.2.30"]);
   });
 
-  test("an overridden service restores its values, and a service can be removed", async () => {
+  test("the files of a pull do not undo a later edit, and an edit can be repeated after its revert", async () => {
+    const rename = async (name: string): Promise<string[]> => {
+      await page.goto("services/vlan-30/edit");
+      await field("Name").fill(name);
+      return submitAndApply();
+    };
+    await rename("first");
+    await network.pull();
+    const lines = await rename("second");
+    await network.apply("plan", "revert", /p-\w+$/u.exec(new URL(page.url()).pathname)![0]);
+    expect(await rename("second")).toEqual(lines);
+    expect((await network.putFiles()).operations).toBe(0);
+    expect(await network.pull()).toEqual(["-  name: first", "+  name: second"]);
+    await expectSettled();
+  });
+
+  test("an edit keeps an override until the service's values are restored, and a service can be removed", async () => {
     const edit = { kind: "load", file: { name: "paste", text: "vlan 40\n name pasted\n" } };
     const body = { devices: ["kf1"], edit, mode: "plan" };
     await site.apply(await site.planOf(await site.api.post("/edits", body)));
+    await page.goto("services/vlan-40-kf1/edit");
+    await field("Devices").fill("kf1\nkf2");
+    expect(await submitAndApply()).toEqual(["+kf2 vlan 40", "+kf2 vlan 40 > name cameras"]);
+
     await page.goto("services/vlan-40-kf1");
     await button("Restore its values…").click();
     expect(await pageProblems(page, "service-refresh")).toEqual([]);
@@ -111,7 +132,9 @@ describePeer("forms of built-in kinds", missingChromium, () => {
 
     await page.goto("services/vlan-40-kf1");
     await button("Remove…").click();
-    expect(await submitAndApply()).toEqual(["-kf1 vlan 40", "-kf1 vlan 40 > name cameras"]);
+    expect(await submitAndApply()).toEqual(
+      ["kf1", "kf2"].flatMap((device) => [`-${device} vlan 40`, `-${device} vlan 40 > name cameras`]),
+    );
   });
 
   test("every kind has a form with fields", async () => {

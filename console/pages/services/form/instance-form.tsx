@@ -7,8 +7,9 @@ import { url } from "../../../api/request.ts";
 import { Failure } from "../../../components/feedback.tsx";
 import { Card } from "../../../components/page-header.tsx";
 import { Sentence, Text } from "../../../components/text.tsx";
-import { ManagementOption } from "../../changes/management-option.tsx";
 import { type RequestDetails, RequestFields, requestBody } from "../../changes/request-fields.tsx";
+import type { Permissions } from "../../propose/checked-request.ts";
+import { RefusalOptions } from "../../propose/permission-fields.tsx";
 import { Field, Problems, fieldId, pathLabel, useControl } from "./field.tsx";
 import { yamlText } from "./form-values.ts";
 import { type Draft, type Problem, draftOf, isResourceDraft, serviceName, targetsOf } from "./instance-draft.ts";
@@ -33,7 +34,7 @@ export function InstanceForm({ form, devices }: FormProps): ReactNode {
   const [validator] = useState(() => parameterValidator(schema, initial.secrets));
   const [draft, setDraft] = useState(initial);
   const [details, setDetails] = useState<RequestDetails>({});
-  const [allowsManagement, setAllowsManagement] = useState(false);
+  const [permissions, setPermissions] = useState<Permissions>({});
   const change = (fields: Partial<Draft>): void => {
     setDraft((before) => ({ ...before, ...fields }));
   };
@@ -42,8 +43,7 @@ export function InstanceForm({ form, devices }: FormProps): ReactNode {
     mutationFn: async (): Promise<Submitted> => {
       const problems = draftProblems(draft, validator);
       if (problems.length > 0) return { kind: "refused", problems };
-      const permission = allowsManagement && ({ managementPath: "allow" } as const);
-      return submitDraft(draft, form, { mode: "plan", ...requestBody(details), ...permission });
+      return submitDraft(draft, form, { mode: "plan", ...requestBody(details), ...permissions });
     },
   });
   const submit = (event: SyntheticEvent): void => {
@@ -55,6 +55,7 @@ export function InstanceForm({ form, devices }: FormProps): ReactNode {
     });
   };
   const problems = put.data?.kind === "refused" ? put.data.problems : NO_PROBLEMS;
+  const refusal = put.data?.kind === "refused" ? (put.data.error ?? null) : put.error;
   return (
     <Problems value={problems}>
       <form className="stack instance-form" noValidate onSubmit={submit}>
@@ -83,7 +84,7 @@ export function InstanceForm({ form, devices }: FormProps): ReactNode {
             </div>
           </Card>
           <Failure error={put.error} />
-          <ManagementOption error={put.error} isAllowed={allowsManagement} onChange={setAllowsManagement} />
+          <RefusalOptions error={refusal} value={permissions} onChange={setPermissions} />
           <div className="row">
             <button type="submit" className="primary">
               Submit for approval
@@ -115,7 +116,7 @@ function OriginHint({ origin }: { readonly origin: string | undefined }): ReactN
   const text =
     origin === undefined
       ? "If a file defines this service, the next put of that file overwrites this edit."
-      : `This service has a file in ${origin}. After the change, “tenure pull” writes this edit there.`;
+      : `This service belongs to ${origin}. After the change, “tenure pull” writes this edit there.`;
   return (
     <p className="hint">
       <Sentence>{text}</Sentence>

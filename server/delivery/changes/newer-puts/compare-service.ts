@@ -55,18 +55,18 @@ async function compareStored(
   if (before !== "unknown" && (await isOwnPut(comparison, decision, file))) return FILE;
   if (filed === undefined)
     return (await wasFiled(comparison, file, service)) ? { kind: "newer", decision, service } : FILE;
-  const isBehind = isSameFile(filed, file, deviceNames) || (await precedesPortEdits(comparison, file, service));
+  const isBehind = isSameFile(filed, file, deviceNames) || (await precedesEdits(comparison, file, service));
   return isBehind ? { kind: "newer", decision, service } : { kind: "both", decision };
 }
 
-/** Whether the service had the file's document before its last port edits, as when ports are edited while a pull is in review. */
-async function precedesPortEdits(comparison: Comparison, file: FiledService, service: ServiceState): Promise<boolean> {
+/** Whether the service had the file's document before its last edits in the console, as when it is edited while a pull is in review. */
+async function precedesEdits(comparison: Comparison, file: FiledService, service: ServiceState): Promise<boolean> {
   const { history, deviceNames } = comparison;
   const { decision, before } = await documentDecision(history, service);
   if (typeof before !== "object" || decision.plan === undefined) return false;
   const put = await plannedPut(history, (await history.plan(decision.plan))?.plan);
-  if (put?.isPortEdit !== true) return false;
-  return hasFiledDocument(before, file, deviceNames) || precedesPortEdits(comparison, file, before);
+  if (put?.isEdit !== true) return false;
+  return hasFiledDocument(before, file, deviceNames) || precedesEdits(comparison, file, before);
 }
 
 /** Without a record of the file: whether the service had its document before the puts of single files that followed. */

@@ -72,7 +72,8 @@ export interface PlannedPut extends Pick<SubmissionDocument, "directories"> {
   readonly commit: PutCommit | undefined;
   /** It compiles stored services with the present inventory and definitions, as a source sync does. */
   readonly isRefresh: boolean;
-  readonly isPortEdit: boolean;
+  /** It edits the stored document, as a port edit and a form do. */
+  readonly isEdit: boolean;
 }
 
 /** Undefined if the plan is no put, or was pruned. */
@@ -84,5 +85,6 @@ export async function plannedPut(store: GraphStore, plan: PlanRecord | undefined
   const stored = await unlessPruned(storedSubmission(store, document));
   if (stored === undefined) return undefined;
   const isRefresh = stored.refresh !== undefined && stored.upgrade === undefined;
-  return { document, directories: stored.directories, commit, isRefresh, isPortEdit: stored.portEdit !== undefined };
+  const isEdit = stored.portEdit !== undefined || stored.isUnfiled === true;
+  return { document, directories: stored.directories, commit, isRefresh, isEdit };
 }
