@@ -167,14 +167,6 @@ test("case 384: no GET route shows a viewer a secret", async () => {
   expect(
     (await as("local", "POST /internal/v1/documents", { contents: [JSON.stringify(old)] })).body.digests,
   ).toHaveLength(1);
-  for (const [name, roles] of Object.entries({
-    viewer: { roles: ["viewer"] },
-    operator: { roles: ["operator"] },
-    elsewhere: { roles: ["approver"], scopedRoles: [{ role: "operator", selector: "site=other" }] },
-  })) {
-    await site.api.post("/users", { name, ...roles });
-    tokens[name] = (await site.api.post<{ token: string }>("/tokens", { user: name })).token;
-  }
   const edit = { kind: "set", path: "/box:box/user[name='first']/word", value: "kestrel-77" };
   const previewed = await site.api.post<StartedSubmission>("/edits", {
     devices: ["r1"],
@@ -184,6 +176,14 @@ test("case 384: no GET route shows a viewer a secret", async () => {
   });
   await site.submitted(previewed);
   submissions.push(previewed.submission);
+  for (const [name, roles] of Object.entries({
+    viewer: { roles: ["viewer"] },
+    operator: { roles: ["operator"] },
+    elsewhere: { roles: ["approver"], scopedRoles: [{ role: "operator", selector: "site=other" }] },
+  })) {
+    await site.api.post("/users", { name, ...roles });
+    tokens[name] = (await site.api.post<{ token: string }>("/tokens", { user: name })).token;
+  }
   const digests = (await storedFiles("documents")).map((path) => path.slice(-65).replace("/", ""));
   const values: Record<string, readonly string[]> = {
     digest: digests,

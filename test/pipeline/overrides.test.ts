@@ -23,7 +23,7 @@ test("case 360: accepted drift names the file, and keeps its revision until the 
   r1.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
   const comment = "drops \u001b[2Jframes\nnow";
   expect(await site.tenure("plan", "create", "--device", "r1", "--direction", "accept", "--comment", comment)).toMatch(
-    /service jumbo [^]*net\/core\/ports\.yaml/u,
+    /overrides service jumbo, and is not in the files of net\. .*tenure pull/u,
   );
   const { plan, revision } = await site.applyOpen("seen");
   await site.tenure("set", "r1", "/system/contact", "noc", "--record");
