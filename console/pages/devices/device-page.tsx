@@ -4,7 +4,7 @@ import type { DeviceDetail } from "../../../contract/api/devices/views.ts";
 import { freezeLine } from "../../../plan/text/schedule-text.ts";
 import { POLL, useRoute } from "../../api/queries.ts";
 import { Conditions, Facts } from "../../components/facts.tsx";
-import { Loaded, Notice } from "../../components/feedback.tsx";
+import { Lines, Loaded, Notice } from "../../components/feedback.tsx";
 import { Links } from "../../components/links.tsx";
 import { Card, PageHeader } from "../../components/page-header.tsx";
 import { useFilter } from "../../components/url-state.ts";
@@ -17,6 +17,7 @@ import { Differences } from "./differences.tsx";
 import { CheckButton, CheckFailures, DriftPlanButtons, useDriftCheck } from "./drift.tsx";
 import { ImportButton } from "./first-import.tsx";
 import { NodeHistory } from "./node-history.tsx";
+import { SaveButton } from "./save-button.tsx";
 
 export function DevicePage(): ReactNode {
   const { name = "" } = useParams();
@@ -44,7 +45,6 @@ function Device({ device }: { readonly device: DeviceDetail }): ReactNode {
       <CheckFailures check={check} />
       {running?.missed && <MissedNotice missed={running.missed} />}
       <Notice tone="busy" title="Freezes" lines={device.freezes?.map(freezeLine) ?? []} />
-      <Notice tone="warn" title="Warnings for every change" lines={device.warnings ?? []} />
       <div className={view === "ports" || view === "services" ? "stack" : "columns"}>
         <div className="stack">
           {section !== undefined && <Differences device={device} section={section} />}
@@ -68,10 +68,12 @@ function Device({ device }: { readonly device: DeviceDetail }): ReactNode {
                 Profile: device.profile.name,
                 "Commit class": device.discovery?.isTimerUnknown ? "unknown" : device.commitClass,
                 Labels: labelsText(device) || undefined,
-                Services: <Links to="services" names={device.services} />,
+                Limits: device.warnings?.length ? <Lines lines={device.warnings} /> : undefined,
+                Services: <Links to="services" names={device.services} most={3} />,
                 "Open plans": <Links to="plans" names={device.openPlans} />,
               }}
             />
+            {mayChange && <SaveButton device={device} />}
           </Card>
         </div>
       </div>

@@ -11,13 +11,13 @@ import { findingNote } from "../../../plan/review/notes.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
 import type { ReviewRow } from "../../../plan/review/review-rows.ts";
 import { counted } from "../../../plan/text/value-text.ts";
-import { useNewPlan } from "../../api/queries.ts";
 import { api } from "../../api/request.ts";
 import { PagedDiff } from "../../components/diff.tsx";
-import { Failure, Loaded } from "../../components/feedback.tsx";
+import { Loaded } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
 import { Pager, usePage } from "../../components/table.tsx";
 import { Text } from "../../components/text.tsx";
+import { RequestButton } from "../changes/request-button.tsx";
 import { useRole } from "../identity/session.ts";
 import { pathSegments } from "../../../model/paths/path-text.ts";
 
@@ -62,12 +62,6 @@ export function Differences({ device, section }: DifferencesProps): ReactNode {
 function List(props: { readonly device: DeviceView; readonly differences: readonly Difference[] }): ReactNode {
   const { device, differences } = props;
   const [page, pager] = usePage(differences, PAGE);
-  const newPlan = useNewPlan(
-    ({ direction, path, label }: Pick<Difference, "path" | "label"> & { readonly direction: Direction }) => {
-      const title = shortened(`${VERBS[direction].toLowerCase()} drift on ${device.name}: ${label}`);
-      return api.call("POST /v1/plans", { body: { direction, devices: [device.id], paths: [path], title } });
-    },
-  );
   const isOperator = useRole("operator");
   const isPossible = (direction: Direction): boolean => direction === "accept" || device.isReadOnly !== true;
   return (
@@ -76,7 +70,6 @@ function List(props: { readonly device: DeviceView; readonly differences: readon
         <strong>Revert</strong> plans one change on the device. <strong>Accept</strong> plans to take the device's value
         into desired state. The plan adds only what that change depends on; the rest remains drift.
       </p>
-      <Failure error={newPlan.error} />
       <ul className="differences">
         {page.map(({ path, heading, label, directions, rows }, index) => (
           <li key={pager.offset + index}>
@@ -87,17 +80,9 @@ function List(props: { readonly device: DeviceView; readonly differences: readon
               <PagedDiff rows={rows()} />
             </div>
             {isOperator && (
-              <fieldset className="row" aria-label={visibleText(label)} disabled={newPlan.isPending}>
+              <fieldset className="row" aria-label={visibleText(label)}>
                 {directions.filter(isPossible).map((direction) => (
-                  <button
-                    key={direction}
-                    type="button"
-                    onClick={() => {
-                      newPlan.mutate({ direction, path, label });
-                    }}
-                  >
-                    {VERBS[direction]}…
-                  </button>
+                  <DifferenceButton key={direction} {...{ device, direction, path, label }} />
                 ))}
               </fieldset>
             )}
@@ -106,6 +91,25 @@ function List(props: { readonly device: DeviceView; readonly differences: readon
       </ul>
       <Pager {...pager} />
     </>
+  );
+}
+
+interface ButtonProps extends Pick<Difference, "path" | "label"> {
+  readonly device: DeviceView;
+  readonly direction: Direction;
+}
+
+function DifferenceButton({ device: { id, name }, direction, path, label }: ButtonProps): ReactNode {
+  const verb = VERBS[direction];
+  const usual = shortened(`${verb.toLowerCase()} drift on ${name}: ${label}`);
+  return (
+    <RequestButton
+      label={verb}
+      about={`${verb}s this difference on ${name}: ${label}.`}
+      send={({ title = usual, ...options }) =>
+        api.call("POST /v1/plans", { body: { ...options, title, direction, devices: [id], paths: [path] } })
+      }
+    />
   );
 }
 

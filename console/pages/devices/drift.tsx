@@ -3,9 +3,10 @@ import type { UseMutationResult } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import type { DeviceView } from "../../../contract/api/devices/views.ts";
 import type { RunResult } from "../../../contract/api/devices/run-results.ts";
-import { useAction, useNewPlan } from "../../api/queries.ts";
+import { useAction } from "../../api/queries.ts";
 import { ApiError, api } from "../../api/request.ts";
 import { Failure, Notice } from "../../components/feedback.tsx";
+import { RequestButton } from "../changes/request-button.tsx";
 import { useRole, useRoleOn } from "../identity/session.ts";
 
 type DriftCheck = UseMutationResult<RunResult<"drift">, Error, readonly DeviceView[]>;
@@ -52,26 +53,19 @@ export function CheckFailures({ check }: Pick<CheckProps, "check">): ReactNode {
   );
 }
 
-const DIRECTIONS = [
-  { direction: "enforce", label: "Enforce…", hint: "Create a plan that restores the desired configuration" },
-  { direction: "accept", label: "Accept…", hint: "Create a plan that updates desired state from the device" },
-] as const;
-
 export function DriftPlanButtons({ device }: { readonly device: DeviceView }): ReactNode {
-  const newPlan = useNewPlan((direction: "enforce" | "accept") =>
-    api.call("POST /v1/plans", { body: { direction, devices: [device.id] } }),
+  const { id, name, sync, isReadOnly } = device;
+  if (!useRoleOn("operator")(device) || sync.kind !== "drift") return null;
+  const button = (direction: "enforce" | "accept", label: string, about: string): ReactNode => (
+    <RequestButton
+      {...{ label, about }}
+      send={(options) => api.call("POST /v1/plans", { body: { ...options, direction, devices: [id] } })}
+    />
   );
-  if (!useRoleOn("operator")(device) || device.sync.kind !== "drift") return null;
   return (
-    <fieldset className="row" aria-label={`Drift on ${device.name}`} disabled={newPlan.isPending}>
-      {DIRECTIONS.filter(({ direction }) => direction === "accept" || device.isReadOnly !== true).map(
-        ({ direction, label, hint }) => (
-          <button key={direction} type="button" title={hint} onClick={() => newPlan.mutate(direction)}>
-            {label}
-          </button>
-        ),
-      )}
-      <Failure error={newPlan.error} />
+    <fieldset className="row" aria-label={`Drift on ${name}`}>
+      {isReadOnly !== true && button("enforce", "Enforce", `Undoes all out-of-band changes on ${name}.`)}
+      {button("accept", "Accept", `Takes all out-of-band changes on ${name} into desired state.`)}
     </fieldset>
   );
 }

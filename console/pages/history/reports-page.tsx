@@ -52,8 +52,8 @@ export function ReportsPage(): ReactNode {
         </Link>
       </PageHeader>
       <FilterForm label="Period and devices" action="Show" onSubmit={apply}>
-        <FilterField label="Since" placeholder="30 days ago, or e.g. 2030-01-01" {...bind("since", query.error)} />
-        <FilterField label="Until" placeholder="Now, or e.g. 2030-02-01" {...bind("until", query.error)} />
+        <FilterField label="Since" placeholder="30 days ago" {...bind("since", query.error)} />
+        <FilterField label="Until" placeholder="e.g. 2030-02-01" {...bind("until", query.error)} />
         <FilterField label="Devices" placeholder="All, or e.g. site=ams" {...bind("selector", query.error)} />
       </FilterForm>
       {faultyField(query.error, values) === undefined && (

@@ -14,7 +14,7 @@ interface ExceptionProps {
 
 /** While a calendar is closed for the plan: the form for those who may grant an exception, and a hint for the others. */
 export function Exception({ plan, actions }: ExceptionProps): ReactNode {
-  if (plan.exceptionHint === undefined || actions === undefined) return null;
+  if ((plan.exceptionHint ?? plan.exceptionsBy) === undefined || actions === undefined) return null;
   return (
     <Card title="Outside its window">
       <div className="padded">
@@ -51,7 +51,7 @@ export function ExceptionForm({ plan, onGranted, autoFocus = false }: FormProps)
     >
       <TextField
         label="Reason, for the audit log"
-        hint="For four hours, the change may pass its freezes and windows. If it is approved, it starts at once."
+        hint="For four hours, the change may pass its freezes and windows. It still needs its approval, and “Apply now” if that was for a manual start."
         required
         autoFocus={autoFocus}
         value={reason}

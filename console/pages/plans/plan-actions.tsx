@@ -4,6 +4,7 @@ import type { PlanActions, PlanDetail } from "../../../contract/api/plans/views.
 import { useAction, useNewPlan } from "../../api/queries.ts";
 import { api } from "../../api/request.ts";
 import { Failure } from "../../components/feedback.tsx";
+import { RequestButton } from "../changes/request-button.tsx";
 import { asOffered } from "./plan-labels.ts";
 
 /** Asked again as soon as the displayed plan changes, so that no button of an earlier state stays. */
@@ -69,11 +70,25 @@ export function PlanButtons({ plan, actions, place }: ButtonsProps): ReactNode {
       ? api.call("POST /v1/plans/:plan/continue", { ...input, body: { step, back: name === "back" || undefined } })
       : api.call(`POST /v1/plans/:plan/${name}`, input),
   );
-  const newPlan = useNewPlan((name: "refresh" | "revert") => api.call(`POST /v1/plans/:plan/${name}`, input));
-  const run = ({ name }: PlanAction): void => {
-    if (name === "refresh" || name === "revert") newPlan.mutate(name);
-    else act.mutate(name);
-  };
+  const newPlan = useNewPlan(() => api.call("POST /v1/plans/:plan/refresh", input));
+  const buttonOf = ({ name, label }: PlanAction): ReactNode =>
+    name === "revert" ? (
+      <RequestButton
+        key={name}
+        label={label}
+        about="Undoes this change, and keeps later ones."
+        send={(body) => api.call("POST /v1/plans/:plan/revert", { ...input, body })}
+      />
+    ) : (
+      <button
+        key={name}
+        type="button"
+        className={place === "review" ? "primary" : undefined}
+        onClick={() => (name === "refresh" ? newPlan.mutate(undefined) : act.mutate(name))}
+      >
+        {label}
+      </button>
+    );
   const isAllowed = ({ name }: PlanAction): boolean => asOffered(actions?.[name] ?? { allowed: false }).allowed;
   const here = ACTIONS.filter(({ name }) => (name === "apply") === (place === "review"));
   const offered = here.filter((action) => isAllowed(action) && action.helps?.(plan) !== false);
@@ -81,16 +96,7 @@ export function PlanButtons({ plan, actions, place }: ButtonsProps): ReactNode {
   if (offered.length === 0 && error === null) return null;
   return (
     <fieldset className="row" disabled={act.isPending || newPlan.isPending}>
-      {offered.map((action) => (
-        <button
-          key={action.name}
-          type="button"
-          className={place === "review" ? "primary" : undefined}
-          onClick={() => run(action)}
-        >
-          {action.label}
-        </button>
-      ))}
+      {offered.map(buttonOf)}
       <Failure error={error} />
     </fieldset>
   );

@@ -17,7 +17,8 @@ interface RisksProps {
 }
 
 /** Nothing without warnings. */
-export function Risks({ plan, review: { foldedWarnings, breaks, warnings, moreWarnings } }: RisksProps): ReactNode {
+export function Risks({ plan, review }: RisksProps): ReactNode {
+  const { foldedWarnings, breaks, onlyOverrides, warnings, moreWarnings } = review;
   const cautions = splitCautions(plan).warnings;
   if (foldedWarnings.length + cautions.length === 0) return null;
   const shown = [...foldedWarnings.slice(0, SHOWN), ...cautions.map((text) => ({ text, details: [], moreDetails: 0 }))];
@@ -25,7 +26,7 @@ export function Risks({ plan, review: { foldedWarnings, breaks, warnings, moreWa
   return (
     <Card title="Risks">
       <div className="padded warn warnings">
-        <WarningList warnings={shown} opensWithSummary={breaks.length > 0} />
+        <WarningList warnings={shown} opensWithSummary={breaks.length > 0 && onlyOverrides !== true} />
         {rest.length > 0 && (
           <details>
             <summary>{counted(rest.length, "more warning")}</summary>

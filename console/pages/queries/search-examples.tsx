@@ -21,7 +21,7 @@ const EXAMPLES: readonly Example[] = [
     question: "Which OpenConfig interfaces are disabled?",
     query: { path: "/interfaces/interface/config/enabled", where: "!value" },
   },
-  { question: "Which MTUs do the demo's devices use?", query: { path: "/interfaces/interface/mtu", groupBy: "value" } },
+  { question: "Which MTUs are in use?", query: { path: "/interfaces/interface/mtu", groupBy: "value" } },
 ];
 
 export function SearchExamples(): ReactNode {

@@ -116,9 +116,11 @@ function FormPage({ title, query }: { readonly title: string; readonly query: Se
 function OverrideWarning({ overrides }: Pick<ServiceDetail, "overrides">): ReactNode {
   if (overrides === undefined) return null;
   return (
-    <Card title="Other changes have overridden this service">
+    <details className="card instance-form">
+      <summary className="padded warn">
+        Other changes have overridden this service. The form shows its own values, and sends only those that you change.
+      </summary>
       <OverrideTable overrides={overrides} />
-      <p className="padded hint">The form shows the service’s values. Only the fields that you change are sent.</p>
-    </Card>
+    </details>
   );
 }

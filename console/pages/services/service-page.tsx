@@ -1,18 +1,16 @@
-import { Fragment, type ReactNode, useState } from "react";
-import { Link, useParams } from "react-router";
+import { Fragment, type ReactNode } from "react";
+import { useParams } from "react-router";
 import type { ServiceDetail, ServiceView } from "../../../contract/api/services/views.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
 import type { Inconsistency } from "../../../services/desired-state.ts";
 import { entriesOf } from "../../../services/discovery/document-text.ts";
 import { serviceStates } from "../../../services/service-states.ts";
 import { useRoute } from "../../api/queries.ts";
-import { url } from "../../api/request.ts";
 import { Conditions, Facts } from "../../components/facts.tsx";
 import { Badge, Lines, Loaded, Notice } from "../../components/feedback.tsx";
 import { Links, RevisionLink } from "../../components/links.tsx";
 import { Card, PageHeader } from "../../components/page-header.tsx";
 import { Text, valueLabel, Name, Sentence } from "../../components/text.tsx";
-import { useRoleOnAll } from "../identity/session.ts";
 import { hideSecrets } from "../../../services/review/parameter-secrets.ts";
 import { ServiceGraph } from "./service-graph.tsx";
 import { remedyCommand } from "../../../services/inputs/outdated-reason.ts";
@@ -20,7 +18,7 @@ import { keepLines } from "../../../plan/text/override-text.ts";
 import { overridesOf } from "../../../services/overrides/overrides.ts";
 import { OverrideTable } from "./overrides.tsx";
 import { Table } from "../../components/table.tsx";
-import { type ServiceAction, ServiceRequest } from "./service-request.tsx";
+import { ServiceActions } from "./service-actions.tsx";
 import { definitionName, isBuiltInKind } from "../../../plan/review/services/document-label.ts";
 
 export function ServicePage(): ReactNode {
@@ -43,33 +41,11 @@ export function Service({ service }: { readonly service: ServiceDetail }): React
   const unmet = status.kind === "consistent" ? [] : status.because.filter((each) => !overridden.has(each));
   const hasTemplate = !isBuiltInKind(definition.name);
   const form = useRoute("GET /v1/service-form", { query: { service: name } }, { enabled: hasTemplate });
-  const mayChange = useRoleOnAll("operator", service.targets);
-  const [action, setAction] = useState<ServiceAction>();
-  const needsRefresh = service.repairable === true || outdated.some(({ remedy }) => remedy === "refresh");
   return (
     <>
       <PageHeader title={name} status={<ServiceStatus service={service} />}>
-        {mayChange && (
-          <>
-            {definition.name !== "Native" && (
-              <Link className="button primary" to={url`/services/${name}/edit`}>
-                Edit
-              </Link>
-            )}
-            {needsRefresh && (
-              <button type="button" onClick={() => setAction("refresh")}>
-                {service.repairable === true ? "Restore its values…" : "Refresh…"}
-              </button>
-            )}
-            <button type="button" onClick={() => setAction("remove")}>
-              Remove…
-            </button>
-          </>
-        )}
+        <ServiceActions service={service} />
       </PageHeader>
-      {action !== undefined && (
-        <ServiceRequest key={action} service={service} action={action} onClose={() => setAction(undefined)} />
-      )}
       <Notice tone="warn" title="Unmet requirements" lines={unmet.slice(0, 20).map(requirementText)} />
       <Notice
         tone="warn"
@@ -80,7 +56,12 @@ export function Service({ service }: { readonly service: ServiceDetail }): React
         <Card title="Overridden nodes">
           <OverrideTable overrides={overrides} />
           <div className="padded">
-            <Lines lines={keepLines(service)} />
+            <Lines
+              lines={[
+                "The present values stay on the devices until somebody restores those of the service.",
+                ...keepLines(service),
+              ]}
+            />
           </div>
         </Card>
       )}

@@ -205,7 +205,7 @@ export const planDetail = planSummary
     schedule: z.array(scheduleSlot).optional().describe("Of an open plan to which a calendar applies: the first 50."),
     exceptions: z.array(z.object({ calendar: z.string(), message: z.string() })).optional(),
     exceptionHint: text.describe("While a calendar is closed for it: how it can get an exception."),
-    exceptionsBy: text.describe("With `exceptionHint`: the people who may grant it, as text. Absent: nobody."),
+    exceptionsBy: text.describe("While a calendar is closed for it: the people who may grant an exception, as text."),
     leavesBehind: strings.optional().describe("Of an open plan: the origins whose files lack its change."),
     directories: strings.optional().describe("Of a put that lists something as not corrected: its origins."),
     lateDevices: strings.optional().describe("Of a partial plan: the devices that get its change by themselves."),
@@ -288,6 +288,12 @@ export const planReviewPage = z
     above: strings.describe("The heading and parents of the first row."),
     warnings: strings,
     breaks: strings.describe("The services that the plan makes inconsistent, in natural order."),
+    onlyOverrides: z
+      .literal(true)
+      .optional()
+      .describe(
+        "In the brief form: a pull makes all of `breaks` consistent again, so they are in `terms` and no warning.",
+      ),
     foldedWarnings: z
       .array(
         z.object({

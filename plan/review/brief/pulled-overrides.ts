@@ -8,7 +8,10 @@ interface Documents {
 }
 
 /** The services with a file in one of `origins` that the plan only overrides. One that loses a dependency is broken. */
-export function pulledOverrides({ header, sections }: Documents, origins: readonly string[] = []): readonly string[] {
+export function pulledOverrides(
+  { header, sections }: Pick<Documents, "header"> & { readonly sections: readonly Pick<PlanSection, "services">[] },
+  origins: readonly string[] = [],
+): readonly string[] {
   const deprived = new Set(
     sections
       .flatMap(({ services }) => services)

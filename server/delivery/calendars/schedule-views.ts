@@ -60,12 +60,13 @@ export async function calendarFacts(
   const now = Date.now();
   const batches = await presentSchedule(store, view, now);
   const slots = batches.flatMap((batch) => batch.map((slot) => slotView(slot, now, timeZone)).sort(byStart));
-  const closed = closedCalendars(view, batches.flat(), now);
-  const hint = emergencyHint(view, closed);
+  const hint = emergencyHint(view, closedCalendars(view, batches.flat(), now));
+  const grantors = exceptionsBy(closedAt(dueRestrictions(batches.flat(), now), now));
   return {
     ...(slots.some(({ calendars }) => calendars.length > 0) && { schedule: slots.slice(0, SHOWN_SLOTS) }),
     ...(exceptions.length > 0 && { exceptions }),
-    ...(hint !== undefined && { exceptionHint: hint, exceptionsBy: exceptionsBy(closed) }),
+    ...(hint !== undefined && { exceptionHint: hint }),
+    ...(grantors !== undefined && { exceptionsBy: grantors }),
   };
 }
 
@@ -107,9 +108,12 @@ export async function presentWindow(store: GraphStore, { plan }: PlanView): Prom
  * news before the approval.
  */
 export function closedCalendars({ state }: PlanView, slots: readonly Slot[], now: number): readonly Calendar[] {
-  const due = slots.filter(({ within }) => within.from <= now);
-  if (state === PlanState.waiting && due.every((slot) => freezeOf(slot, now) === undefined)) return [];
-  return closedAt(restrictionsOf(due.flatMap(({ devices }) => devices)), now);
+  const isFrozen = slots.some((slot) => slot.within.from <= now && freezeOf(slot, now) !== undefined);
+  return state === PlanState.waiting && !isFrozen ? [] : closedAt(dueRestrictions(slots, now), now);
+}
+
+function dueRestrictions(slots: readonly Slot[], now: number): ReturnType<typeof restrictionsOf> {
+  return restrictionsOf(slots.flatMap(({ within, devices }) => (within.from <= now ? devices : [])));
 }
 
 function emergencyHint({ plan }: PlanView, closed: readonly Calendar[]): string | undefined {

@@ -15,7 +15,10 @@ import type { CacheKind } from "../../base/caches.ts";
 import { briefReview } from "../../../plan/review/brief/brief-review.ts";
 import { runJob } from "../../base/stored/large/run-job.ts";
 import { breathe } from "../../../runtime/in-turns.ts";
-import type { PlanHeader } from "../../../plan/documents/plan-document.ts";
+import type { PlanHeader, PlanSection } from "../../../plan/documents/plan-document.ts";
+import { pulledOverrides } from "../../../plan/review/brief/pulled-overrides.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
+import { putOrigins } from "../commits/put-origins.ts";
 import { previewDigests } from "../../../plan/procedure/steps.ts";
 import { asRevertOf } from "../../../plan/review/shown-cause.ts";
 import { putDirectories } from "../../base/stored/put-directories.ts";
@@ -23,6 +26,7 @@ import { planSubject } from "../../base/stored/plan-subject.ts";
 
 interface Form extends Pick<PlanReview, "terms" | "blocks" | "foldedWarnings"> {
   readonly rows: readonly ReviewRow[];
+  readonly onlyOverrides?: true;
 }
 
 interface PreparedReview extends PlanReview {
@@ -65,6 +69,7 @@ export async function headerReviewPage(
     moreWarnings: Math.max(0, warnings.length - MAX_WARNINGS),
     isCounted: query.form === "brief" ? review.blocks.some(({ brief }) => brief !== undefined) : undefined,
     breaks,
+    onlyOverrides: form.onlyOverrides,
     foldedWarnings,
     compliance: review.compliance,
     totals,
@@ -110,11 +115,13 @@ async function prepare(context: ServerContext, digest: string, reverts: string |
     previews.set(each, await readHeader(context.store, each));
   const sections = new Map<string, Uint8Array>();
   const used: SectionLists[] = [];
+  const serviceLines: Pick<PlanSection, "services">[] = [];
   for (const each of [header, ...previews.values()].flatMap((own) => Object.values(own.sections))) {
     const bytes = await context.store.documents.get(each);
     const { section, lists } = await checkedSection({ digest: each, bytes });
     sections.set(each, bytes);
     used.push({ moduleSet: section.moduleSet, lists });
+    serviceLines.push({ services: section.services });
     await breathe();
   }
   const orders = await ordersOf(context, used);
@@ -124,7 +131,18 @@ async function prepare(context: ServerContext, digest: string, reverts: string |
   const review = { ...stored, blocks: asRevertOf(reverts, stored.blocks) };
   const full = formOf(review);
   await breathe();
-  return { ...review, orders, forms: { full, brief: formOf(briefReview(review)) } };
+  const isManual = header.procedure === undefined && (header.instances ?? []).length === 0;
+  const origins = isManual && review.breaks.length > 0 ? await putOrigins(context.store) : [];
+  const overridden = pulledOverrides({ header, sections: serviceLines }, origins);
+  const brief = withOverrideTerm(formOf(briefReview(review)), review.breaks, overridden);
+  return { ...review, orders, forms: { full, brief } };
+}
+
+/** The first warning names the broken services. */
+function withOverrideTerm(form: Form, breaks: readonly string[], overridden: readonly string[]): Form {
+  if (breaks.length === 0 || !breaks.every((service) => overridden.includes(service))) return form;
+  const term = `Overrides the values of service${breaks.length === 1 ? "" : "s"} ${namesText(breaks)}.`;
+  return { ...form, terms: [...form.terms, term], foldedWarnings: form.foldedWarnings.slice(1), onlyOverrides: true };
 }
 
 function formOf(review: PlanReview): Form {

@@ -1,7 +1,7 @@
 /** The calendar and the form for a new device, in Chromium. The team is in Berlin, and the browser in New York. */
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { ShellSimulator } from "../../../simulator/shell/shell-simulator.ts";
-import { calendarText } from "../../support/calendar-site.ts";
+import { calendarText, weekly } from "../../support/calendar-site.ts";
 import { launchChromium, missingChromium, openPage } from "../../support/console/browser.ts";
 import { DESKTOP, PHONE, pageProblems } from "../../support/console/page-check.ts";
 import { countedUser } from "../../support/counted-logins.ts";
@@ -211,6 +211,16 @@ describePeer("console: calendar and new devices", missingChromium, () => {
     await applyOpenedPlan();
     await site.waitForPlan(plans[1].plan);
     expect(mtuOn(ordinary)).toBe("9000");
+  });
+
+  test("a change outside its weekly window offers the exception before its approval", async () => {
+    await site.imported(["urgent1"]);
+    const day = new Date(Date.now() + 3 * 86_400_000).toUTCString().slice(0, 3).toLowerCase();
+    await site.apply(await site.put(calendarText("urgent1", { ...weekly(day), exceptions: { role: "admin" } })));
+    await page.goto(`plans/${(await change("urgent1")).plan}`);
+    await field("Reason, for the audit log").fill("INC-2");
+    await button("Grant an exception").click();
+    await button("Approve and apply now").waitFor();
   });
 
   // Last: the first user ends the session of the other tests.

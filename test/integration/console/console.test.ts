@@ -243,6 +243,10 @@ describePeer("console", missingChromium, () => {
     await expectLiteral(page.locator(".diff .delete"));
     await expectAccessible("drift");
     await button("Enforce…").click();
+    await page.getByLabel("Ticket").fill("INC-7");
+    await expectAccessible("request-dialog");
+    await button("Submit for approval").click();
+    await expectText(page.locator(".page-header"), "INC-7");
     await expectLiteral(card("Changes").locator(".delete"));
     await button("Withdraw").click();
     await expectStatus("cancelled");
@@ -251,6 +255,7 @@ describePeer("console", missingChromium, () => {
     await link("border1").waitFor();
     await expectAccessible("devices");
     await button("Accept…", page.getByRole("group", { name: "Drift on border1" })).click();
+    await button("Submit for approval").click();
     await expectLiteral(card("Changes").locator(".create"));
     await site.apply(await site.plan(page.url().split("/").at(-1)));
     await page.goto("devices/border1");

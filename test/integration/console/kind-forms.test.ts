@@ -120,7 +120,11 @@ describePeer("forms of built-in kinds", missingChromium, () => {
   test("an edit keeps an override until the service's values are restored, and a service can be removed", async () => {
     const edit = { kind: "load", file: { name: "paste", text: "vlan 40\n name pasted\n" } };
     const body = { devices: ["kf1"], edit, mode: "plan" };
-    await site.apply(await site.planOf(await site.api.post("/edits", body)));
+    const paste = await site.planOf(await site.api.post("/edits", body));
+    await page.goto(`plans/${paste.plan}`);
+    await page.getByText("Overrides the values of service vlan-40-kf1.").waitFor();
+    expect(await page.getByRole("main").innerText()).not.toContain("breaks");
+    await site.apply(paste);
     await page.goto("services/vlan-40-kf1/edit");
     await field("Devices").fill("kf1\nkf2");
     expect(await submitAndApply()).toEqual(["+kf2 vlan 40", "+kf2 vlan 40 > name cameras"]);
@@ -135,6 +139,13 @@ describePeer("forms of built-in kinds", missingChromium, () => {
     expect(await submitAndApply()).toEqual(
       ["kf1", "kf2"].flatMap((device) => [`-${device} vlan 40`, `-${device} vlan 40 > name cameras`]),
     );
+  });
+
+  test("a device's configuration can be saved", async () => {
+    await page.goto("devices/kf1");
+    await button("Save as startup configuration").click();
+    await page.getByText("Saved.").waitFor();
+    expect(await pageProblems(page, "device-saved")).toEqual([]);
   });
 
   test("every kind has a form with fields", async () => {

@@ -109,12 +109,14 @@ export function runningTests(world) {
     await expectText(page.getByRole("row", { name: /^syslog/u }), /1 fail\s+1 unknown/u);
     await link("syslog").click();
     await button("Fix this device…").press("Enter");
+    await page.getByLabel("Title").press("Enter");
     await expectChanges("Changes", [], [line]);
     expect(await page.getByRole("main").innerText()).not.toContain("log2");
     await page.goBack();
     await button("Fix all…").waitFor();
     await expectLayout("rule-fix");
     await button("Fix all…").click();
+    await button("Submit for approval").click();
     await expectText(page.getByRole("main"), "not fixed on log2");
     expect(shell.device.text()).not.toContain(line);
     await site.apply(await site.plan(page.url().split("/").at(-1)));

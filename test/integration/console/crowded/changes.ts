@@ -150,7 +150,7 @@ export function changeTests(world) {
     await approver.keyboard.type("agreed by phone");
     await button(approver, "Approve and apply now").click();
     await expectText(card(approver, "Activity"), /Approved[^]*agreed by phone/u);
-    await button(approver, "Plan a revert").waitFor();
+    await button(approver, "Plan a revert…").waitFor();
     expect(mtuOn(site.live[2])).toBe("9000");
     await expectLayout(approver, "plan-applied");
   });
@@ -167,6 +167,7 @@ export function changeTests(world) {
     };
     const choose = async (name, action) => {
       await button(author.getByRole("group", { name }), action).click();
+      await button(author, "Submit for approval").click();
       await apply(await openedPlan());
       expect((await site.show(LIVE[2])).sync.kind).toBe("drift");
     };

@@ -164,7 +164,7 @@ export function pageTests(world) {
     await page.goto("search");
     await card("Examples").waitFor();
     await expectLayout("search-examples");
-    await link("Which MTUs do the demo's devices use?").click();
+    await link("Which MTUs are in use?").click();
     await expectColumn("Value", ["1500", "1400"]);
     await expectText(column("Matches").first(), "594 (398 by default)");
     await page.getByText("1 device could not answer").click();
