@@ -1,10 +1,16 @@
 import { type ReactNode, useState } from "react";
-import { DayPicker, TZDate } from "react-day-picker";
+import { DayPicker, type Labels, TZDate } from "react-day-picker";
 import { timestampText } from "../../plan/text/time-text.ts";
 import { teamZone } from "../api/time-zone.ts";
 
 const PICKED = /^(\d{4})-(\d\d)-(\d\d) (\d\d:\d\d)$/u;
 const USUAL_TIME = "22:00";
+
+/** The name of a button must contain its visible text, which "27th" does not. */
+const LABELS: Partial<Labels> = {
+  labelDayButton: (date, { selected }, _options, dates) =>
+    `${dates?.format(date, "EEEE d MMMM yyyy") ?? ""}${selected === true ? ", selected" : ""}`,
+};
 
 interface PickerProps {
   /** `2030-01-12 22:00`. With any other text, no day is selected. */
@@ -31,6 +37,7 @@ export function TimePicker({ value, onChange, onClose }: PickerProps): ReactNode
         autoFocus
         ISOWeek
         timeZone={zone}
+        labels={LABELS}
         selected={selected}
         {...(selected && { defaultMonth: selected })}
         onSelect={(date) => pick(date, clock)}

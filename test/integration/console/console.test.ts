@@ -347,7 +347,7 @@ describePeer("console", missingChromium, () => {
     const row = /eth0 mtu\s+shut1\s+9000\s+1400\s+revision \d+\s+operator1\s+<b>drops<\/b> frames/u;
     await page.goto("services/shut");
     await expectText(card("Overridden nodes"), row);
-    await expectText(card("Overridden nodes"), "--repair shut");
+    await button("Restore its values…").waitFor();
     await expectText(card("Overridden nodes"), "set parameters.mtu: 1400");
     await expectAccessible("service-overrides");
     await page.goto("");

@@ -98,7 +98,7 @@ describePeer("a day in the console", missingChromium, () => {
     await link(page, "Propose a change").click();
     await field(page, "Start (UTC)").fill("2060-03-10 21:30");
     await button(page, "Pick a date for start").click();
-    await button(page, /March 27th, 2060/u).click();
+    await button(page, / 27 March 2060/u).click();
     expect(await pageProblems(page, "date-picker")).toEqual([]);
     await button(page, "Done").click();
     expect(await field(page, "Start (UTC)").inputValue()).toBe("2060-03-27 21:30");

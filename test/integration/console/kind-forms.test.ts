@@ -22,12 +22,12 @@ const lines = (): string[] =>
   network.devices.flatMap((device) => network.running(device).replaceAll(/^/gmu, `${device} `).split("\n"));
 
 /** Gives the lines that the devices lose and gain. */
-async function submitAndApply(): Promise<string[]> {
+async function submitAndApply({ isBehind = true } = {}): Promise<string[]> {
   const before = lines();
   await button("Submit for approval").click();
   await page.waitForURL(/\/plans\/p-/u);
   const plan = await site.plan(/p-\w+$/u.exec(new URL(page.url()).pathname)![0]);
-  expect(plan.leavesBehind, "the review says that Git will be behind").toEqual([network.origin]);
+  expect(plan.leavesBehind, "whether Git will be behind").toEqual(isBehind ? [network.origin] : undefined);
   expect(await site.apply(plan)).toMatchObject({ state: "applied" });
   const after = lines();
   return [
@@ -132,7 +132,10 @@ describePeer("forms of built-in kinds", missingChromium, () => {
     await page.goto("services/vlan-40-kf1");
     await button("Restore its values…").click();
     expect(await pageProblems(page, "service-refresh")).toEqual([]);
-    expect(await submitAndApply()).toEqual(["-kf1 vlan 40 > name pasted", "+kf1 vlan 40 > name cameras"]);
+    expect(await submitAndApply({ isBehind: false })).toEqual([
+      "-kf1 vlan 40 > name pasted",
+      "+kf1 vlan 40 > name cameras",
+    ]);
 
     await page.goto("services/vlan-40-kf1");
     await button("Remove…").click();
