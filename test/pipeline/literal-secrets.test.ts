@@ -206,7 +206,7 @@ test("case 384: no GET route shows a viewer a secret", async () => {
     "/v1/devices/:device/blame": path,
     "/v1/devices/:device/impact": path,
     "/v1/query": ["selector=r1&path=/box:box/user"],
-    "/v1/calendar": ["from=-1d&until=%2B7d"],
+    "/v1/calendar": ["from=2030-01-01T00:00:00Z&until=2030-01-15T00:00:00Z"],
     "/v1/change-report": ["since=-7d"],
     "/v1/change-report/file": ["since=-7d&as=csv", "since=-7d&as=html"],
     "/v1/compliance/file": ["as=html"],
