@@ -32,7 +32,7 @@ const SECOND_TIER = {
     "postgres",
     "peers",
   ],
-  needs: ["temporal", "tests", "yang"],
+  needs: ["temporal", "tests", "yang", "docs"],
 };
 
 const BOTH_TIERS = { ...SECOND_TIER, projects: [...FIRST_TIER.projects, ...SECOND_TIER.projects] };
