@@ -1,4 +1,4 @@
-ARG NODE_IMAGE=node:24.24.0-bookworm-slim
+ARG NODE_IMAGE=node:26.15.1-bookworm-slim
 
 FROM ${NODE_IMAGE} AS build
 WORKDIR /src

@@ -95,7 +95,7 @@ export default defineConfig({
       TENURE_CACHE_DIR: join(import.meta.dirname, ".cache", "tenure"),
       // Every reply of the API is checked against its schema.
       TENURE_CHECK_REPLIES: "1",
-      // Tests start some hundred processes. Node 20 ignores this.
+      // Tests start some hundred processes.
       NODE_COMPILE_CACHE: join(import.meta.dirname, ".cache", "node-compile"),
       // Temporal is a Go program: more memory for less CPU.
       GOGC: "400",

@@ -21,7 +21,7 @@ const common = {
   absWorkingDir: root,
   platform: "node",
   format: "esm",
-  target: "es2022",
+  target: "node26",
   tsconfig: "tsconfig.base.json",
   sourcemap: true,
   sourcesContent: false,

@@ -1,4 +1,4 @@
-import { parse, serialize } from "cookie";
+import { parseCookie, stringifySetCookie } from "cookie";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import type { AuthSettings } from "../../runtime/api/auth-settings.ts";
 import { requestOrigin } from "./browser-origin.ts";
@@ -41,13 +41,13 @@ export class CookieStore<Value> {
   }
 
   #secret(request: FastifyRequest): string {
-    return parse(request.headers.cookie ?? "")[this.#name(request)] ?? "";
+    return parseCookie(request.headers.cookie ?? "")[this.#name(request)] ?? "";
   }
 
   #send(reply: FastifyReply, secret: string, maxAge: number): void {
     const { sameSite, settings } = this.#options;
     const secure = requestOrigin(reply.request, settings).protocol === "https:";
     const attributes = { httpOnly: true, path: "/v1", sameSite, secure, maxAge };
-    reply.header("set-cookie", serialize(this.#name(reply.request), secret, attributes));
+    reply.header("set-cookie", stringifySetCookie({ name: this.#name(reply.request), value: secret, ...attributes }));
   }
 }

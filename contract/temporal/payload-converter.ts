@@ -83,6 +83,7 @@ function owner(context: Context): string {
       return `workflow ${context.workflowId}`;
     case "activity":
       return `activity ${context.activityId ?? "?"}${context.workflowId === undefined ? "" : ` of workflow ${context.workflowId}`}`;
+    case "nexus":
     case undefined:
       return "Temporal";
   }

@@ -17,7 +17,7 @@ jobs:
     steps:
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       - name: Install the server's release of the CLI
         env:
           TENURE_URL: ${{ secrets.TENURE_URL }}

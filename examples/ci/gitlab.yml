@@ -5,8 +5,8 @@ variables:
   GIT_DEPTH: "0"
 
 .tenure:
-  # Any image with Git and Node 20.20 or newer will do.
-  image: node:24-bookworm
+  # Any image with Git and Node 26 or newer will do.
+  image: node:26-bookworm
   before_script:
     - |
       if [ "$CI_PROJECT_ID" != "${CI_MERGE_REQUEST_PROJECT_ID:-$CI_PROJECT_ID}" ]; then

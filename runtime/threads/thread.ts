@@ -8,7 +8,7 @@ import { errorMessage } from "../error-message.ts";
 import { packageRoot } from "../package-root.ts";
 import { startWithHeadroom } from "./heap-headroom.ts";
 import { type ErrorCodec, type Remote, connect } from "./thread-calls.ts";
-import { liveHeap, usedHeap } from "./used-heap.ts";
+import { liveHeap } from "./used-heap.ts";
 
 export interface ThreadOptions {
   /** The program's `workerData`. */
@@ -89,7 +89,8 @@ export class Thread<Functions> {
     while (this.#reason === undefined) {
       await setTimeout(HEAP_CHECK_MS, undefined, { ref: false });
       if (process.memoryUsage.rss() <= heapBytes) continue;
-      const used = await usedHeap(this.#worker, this.#name).catch(() => 0);
+      const statistics = await this.#worker.getHeapStatistics().catch(() => undefined);
+      const used = statistics?.used_heap_size ?? 0;
       if (used <= heapBytes) continue;
       const live = await liveHeap(this.#name).catch(() => used);
       if (live > MAX_LIVE_SHARE * heapBytes) await this.#end(new ThreadEnded("memory", "ran out of memory"));

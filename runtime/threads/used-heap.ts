@@ -1,7 +1,5 @@
 /** Measures the heap of another thread, even while that thread computes. */
 import { setImmediate } from "node:timers/promises";
-import type { HeapInfo } from "node:v8";
-import type { Worker } from "node:worker_threads";
 
 interface HeapReply {
   readonly id?: number;
@@ -15,20 +13,11 @@ const COLLECT = [
   { id: 3, method: "HeapProfiler.stopSampling" },
 ];
 
-/** In bytes, with garbage. 0 or a rejection if the thread is not running. `name` is the unique name of the worker. */
-export async function usedHeap(worker: Worker, name: string): Promise<number> {
-  const statistics = await (worker as { getHeapStatistics?: () => Promise<HeapInfo> }).getHeapStatistics?.();
-  // Node 20 has no such method.
-  return statistics?.used_heap_size ?? askInspector(name, [MEASURE]);
-}
-
-/** The same without garbage. It pauses the thread for a full collection. */
-export function liveHeap(name: string): Promise<number> {
-  return askInspector(name, [...COLLECT, MEASURE]);
-}
-
-/** The session stays inside the process, and opens no port. */
-async function askInspector(name: string, requests: readonly object[]): Promise<number> {
+/**
+ * In bytes, without garbage. It pauses the thread for a full collection. `name` is the unique name of the worker.
+ * The session stays inside the process, and opens no port.
+ */
+export async function liveHeap(name: string): Promise<number> {
   const { Session } = await import("node:inspector/promises");
   const session = new Session();
   session.connect();
@@ -48,7 +37,7 @@ async function askInspector(name: string, requests: readonly object[]): Promise<
       session.on("NodeWorker.detachedFromWorker", ({ params }) => {
         if (params.sessionId === sessionId) resolve(0);
       });
-      for (const request of requests)
+      for (const request of [...COLLECT, MEASURE])
         session.post("NodeWorker.sendMessageToWorker", { sessionId, message: JSON.stringify(request) }).catch(reject);
     });
   } finally {

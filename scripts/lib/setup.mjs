@@ -20,13 +20,13 @@ const ladybugPackage = `@ladybugdb/core-${process.platform}-${process.arch}`;
 
 /** Python packages by what needs them. */
 const pythonPackages = {
-  tests: ["ncclient==0.7.1"],
+  tests: ["ncclient==0.8.0"],
   yang: ["pyang==2.7.1"],
-  site: ["rfc8785==0.1.4", "jsonschema==4.26.0", "pyyaml==6.0.3"],
-  netmiko: ["netmiko==4.6.0"],
-  nornir: ["nornir==3.6.0"],
-  // `ansible` brings the collection ansible.netcommon 8.2.0. Both need Python 3.11 or newer.
-  ansible: ["ansible==12.3.0", "ansible-core==2.19.15"],
+  site: ["rfc8785==0.1.4", "jsonschema==4.26.0", "pyyaml==6.0.5"],
+  netmiko: ["netmiko==4.8.0"],
+  nornir: ["nornir==3.7.0"],
+  // `ansible` brings the collection ansible.netcommon.
+  ansible: ["ansible==15.1.0", "ansible-core==2.22.1"],
   // `six` is needed by the former and not named by it.
   ncdiff: ["yang.ncdiff==26.9", "six==1.17.0"],
 };
@@ -82,9 +82,8 @@ async function step(text, work) {
 }
 
 function requireNode() {
-  const [major, minor] = process.versions.node.split(".").map(Number);
-  if (major > 20 || (major === 20 && minor >= 20)) return;
-  throw new SetupError(`Tenure needs Node 20.20 or newer; this is ${process.versions.node} (${process.execPath}).`);
+  if (Number.parseInt(process.versions.node, 10) >= 26) return;
+  throw new SetupError(`Tenure needs Node 26 or newer; this is ${process.versions.node} (${process.execPath}).`);
 }
 
 async function installPackages() {
@@ -194,7 +193,7 @@ async function installPythonPackages(parts) {
       if (code === 0) return;
       rmSync(venv, { recursive: true, force: true });
       throw new SetupError(
-        `${tail(text)}\n\nPython 3 with its venv and pip modules is needed for ${missing.join(", ")}.\n` +
+        `${tail(text)}\n\nPython 3.15 with its venv and pip modules is needed for ${missing.join(", ")}.\n` +
           "- Debian and Ubuntu: apt-get install python3-venv. Another Python: set PYTHON to its path.",
       );
     });

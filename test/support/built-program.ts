@@ -28,7 +28,7 @@ function bundle(source: string, target: string): void {
     packages: "external",
     platform: "node",
     format: "esm",
-    target: "es2022",
+    target: "node26",
     tsconfig: "tsconfig.base.json",
     write: false,
   });

@@ -18,8 +18,8 @@ function reportHangs(): void {
 afterEach(reportHangs);
 // The first hook to be registered runs last.
 afterAll(({}, file) => {
-  // Node saves its compile cache at exit, but vitest ends this process with a signal. Node 20 has no such cache.
-  module.flushCompileCache?.();
+  // Node saves its compile cache at exit, but vitest ends this process with a signal.
+  module.flushCompileCache();
   Object.assign(file.meta, { cpuSeconds: takeCpuSeconds() });
   vi.unstubAllEnvs().restoreAllMocks();
   stopWatching();

@@ -3,7 +3,6 @@ import { setTimeout } from "node:timers/promises";
 import { Client, type WorkflowHandle } from "@temporalio/client";
 import type { TestWorkflowEnvironment } from "@temporalio/testing";
 import { DefaultLogger, Runtime, Worker } from "@temporalio/worker";
-import { register } from "tsx/cjs/api";
 import { SEARCH_ATTRIBUTES, TaskQueue, siteQueue } from "../../contract/temporal/task-queue.ts";
 import {
   type PlanAndApplyInput,
@@ -22,8 +21,6 @@ import { withBatches } from "../../activities/run-batch.ts";
 import { admitAll } from "./identity/admit-all.ts";
 import type { WatchActivities } from "../../contract/workflows/drift-watch.ts";
 
-// The SDK loads converters by `require`, which on Node 20 reads TypeScript only with help.
-register();
 Runtime.install({
   shutdownSignals: [],
   logger: new DefaultLogger("ERROR"),

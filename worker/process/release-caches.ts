@@ -1,5 +1,5 @@
 /** The limits of the tree caches count text, and know nothing of the rest of the heap. This is their limit in memory. */
-import { type NodeGCPerformanceDetail, PerformanceObserver, constants } from "node:perf_hooks";
+import { PerformanceObserver, constants } from "node:perf_hooks";
 import { type HeapInfo, getHeapStatistics } from "node:v8";
 import { forgetTrees } from "../../graph/documents/content-trees.ts";
 import { forgetReplies, compressRuns } from "../../providers/transport/reply-cache.ts";
@@ -18,7 +18,7 @@ export function releaseCachesIfFull(heap: Pick<HeapInfo, "used_heap_size" | "hea
 /** Looks after each full garbage collection, when the used heap is the live one. A thread gets a `part` of the limit. */
 export function releaseCachesWhenFull(part = 1): void {
   new PerformanceObserver((list) => {
-    const kinds = list.getEntries().map((entry) => (entry as { detail?: NodeGCPerformanceDetail }).detail?.kind);
+    const kinds = list.getEntries().map((entry) => (entry as { detail?: { kind: number } }).detail?.kind);
     if (kinds.includes(constants.NODE_PERFORMANCE_GC_MAJOR))
       releaseCachesIfFull({ ...getHeapStatistics(), heap_size_limit: HEAP_LIMIT }, part);
   }).observe({ entryTypes: ["gc"] });

@@ -2,6 +2,7 @@
 import { spawn } from "node:child_process";
 import { Socket } from "node:net";
 import { Duplex, PassThrough } from "node:stream";
+import type { ReadableWritablePair } from "node:stream/web";
 import type { Client } from "ssh2";
 import type { Hop } from "./route.ts";
 
@@ -38,7 +39,8 @@ interface Tunnel {
 
 function tunnel(): Tunnel {
   const [incoming, outgoing] = [new PassThrough(), new PassThrough()];
-  const stream = Duplex.from({ readable: incoming, writable: outgoing });
+  // Node takes a pair of its own streams, but its types name only web streams.
+  const stream = Duplex.from({ readable: incoming, writable: outgoing } as unknown as ReadableWritablePair);
   // The SSH client adds its own listener, but only once it is given the stream.
   stream.on("error", () => undefined).once("end", () => stream.destroy());
   return { stream, incoming, outgoing };

@@ -47,8 +47,8 @@ function fail(message) {
 const directory = process.argv[2];
 if (!directory) fail("no directory was given. Run: node install.mjs DIRECTORY");
 if (existsSync(directory) && readdirSync(directory).length > 0) fail(directory + " is not empty. Give a new directory.");
-if (process.versions.node.localeCompare("20.20", "en", { numeric: true }) < 0)
-  fail("Tenure needs Node 20.20 or newer, but this is " + process.version);
+if (process.versions.node.localeCompare("26", "en", { numeric: true }) < 0)
+  fail("Tenure needs Node 26 or newer, but this is " + process.version);
 
 for (const [name, text] of JSON.parse(gunzipSync(Buffer.from(archive(), "base64")))) {
   const path = join(directory, name);

@@ -1,4 +1,5 @@
 /** The simulator's gNMI server: gRPC, logins and faults around a GnmiTarget. */
+import type { EventEmitter } from "node:events";
 import {
   Server,
   ServerCredentials,
@@ -116,7 +117,7 @@ class GnmiServer {
 
   /** gNMI has no sessions: every RPC is a login. */
   async #serve<Value>(
-    call: Call | SubscribeCall,
+    call: Pick<Call, "getPeer" | "metadata"> & EventEmitter,
     request: Omit<ReceivedRequest, "protocol">,
     handle: (faults: readonly Fault[]) => Handled<Value>,
   ): Promise<Answer<Value>> {
@@ -155,7 +156,7 @@ function serverCredentials({ ca, cert, key }: TlsIdentity, { security }: GnmiSer
   return ServerCredentials.createSsl(Buffer.from(ca), [pair], security === "mutual-tls");
 }
 
-function credentialsOf(call: Call | SubscribeCall): Credentials {
+function credentialsOf(call: Pick<Call, "metadata">): Credentials {
   const text = (key: string): string | undefined => call.metadata.get(key)[0]?.toString();
   const token = /^Bearer (.*)$/u.exec(text("authorization") ?? "")?.[1];
   if (token !== undefined) return { kind: "token", token };

@@ -2,7 +2,6 @@
 import { ApplicationFailure } from "@temporalio/common";
 import type { TestWorkflowEnvironment } from "@temporalio/testing";
 import { DefaultLogger, Runtime, Worker } from "@temporalio/worker";
-import { register } from "tsx/cjs/api";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { ApprovalVerdict } from "../../../contract/activities/plan.ts";
 import { FailureType } from "../../../contract/failure.ts";
@@ -21,8 +20,6 @@ import { dataConverterPaths } from "../../../worker/temporal/data-converter.ts";
 import { createLocalTemporal } from "../../support/temporal.ts";
 import { admitAll } from "../../support/identity/admit-all.ts";
 
-// The SDK loads converters by `require`, which on Node 20 reads TypeScript only with help.
-register();
 Runtime.install({
   shutdownSignals: [],
   logger: new DefaultLogger("ERROR"),

@@ -13,14 +13,14 @@ import { PATIENCE_MS, eventually } from "../../support/eventually.ts";
 import { peerPath } from "../../support/peer-folder.ts";
 import { describePeer } from "../../support/peer-suite.ts";
 
-const NODE = peerPath("node-24", "node_modules", "node", "bin", "node");
-const NPM = peerPath("node-24", "node_modules", "npm", "bin", "npm-cli.js");
+const NODE = process.execPath;
+const NPM = peerPath("npm-12", "node_modules", "npm", "bin", "npm-cli.js");
 const PACKAGE_FILE = `./tenure-${packageVersion()}.tgz`;
 const PLATFORM_PACKAGE = `@ladybugdb/core-${process.platform}-${process.arch}`;
 
 const INSTALL_MS = PATIENCE_MS * 5;
 
-const missing = [NODE, NPM].every(existsSync) ? undefined : "needs Node 24 and npm 12: scripts/install-peers node-24";
+const missing = existsSync(NPM) ? undefined : "needs npm 12: scripts/install-peers npm-12";
 
 let folder: string;
 const installed = (...path: string[]): string => join(folder, "lib", "node_modules", "tenure", "node_modules", ...path);

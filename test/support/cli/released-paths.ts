@@ -1,5 +1,5 @@
 /**
- * Compares a dialect with its released form. After a release, record the new patterns with Node 24:
+ * Compares a dialect with its released form. After a release, record the new patterns:
  *
  *     node test/support/cli/record-dialects.ts
  */

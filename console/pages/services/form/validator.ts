@@ -32,7 +32,8 @@ export function parameterValidator(definitionSchema: unknown, secrets: readonly 
   const check = (schema: RJSFSchema, data: unknown): readonly OutputUnit[] => {
     try {
       const copy = JSON.parse(JSON.stringify(schema)) as Schema;
-      return new Validator(copy, "2020-12", false).validate(checkedValue(restoreSecrets(data ?? {}, secrets))).errors;
+      return new Validator(copy, { shortCircuit: false }).validate(checkedValue(restoreSecrets(data ?? {}, secrets)))
+        .errors;
     } catch {
       // A pattern or reference that this library cannot read is left to the server.
       return [];
