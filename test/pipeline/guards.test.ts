@@ -269,3 +269,17 @@ test("a device that an open plan changes is in use, also if it was not read", as
   const { plan } = await site.put(mtu("pending", 9000, "v1", "v2"), { policy: "per-device" });
   expect(await tenure("device", "remove", "v2")).toContain(`in open plan ${plan}`);
 });
+
+test("a device that rejects the login after the approval is no longer in sync", async () => {
+  const account = { name: "rotated", password: "first word" };
+  const file = join(site.folder, "rotated.json");
+  writeFileSync(file, JSON.stringify({ username: account.name, password: account.password }), { mode: 0o600 });
+  const { port } = await site.start("rotated1", { users: [account] });
+  await site.add({ name: "rotated1", address: `127.0.0.1:${port}`, credentials: `file:${file}` });
+  await site.importOf("rotated1");
+  const edit = { kind: "set", path: mtuPath(), value: "9000" };
+  const plan = await site.planOf(await site.api.post("/edits", { devices: ["rotated1"], edit, mode: "plan" }));
+  account.password = "second word";
+  expect((await site.apply(plan)).state).not.toBe("applied");
+  expect(await site.show("rotated1")).toMatchObject({ sync: { kind: "unchecked" }, readError: expect.any(String) });
+});

@@ -10,7 +10,7 @@ import { inGroups } from "../../base/in-groups.ts";
 import { recordTestResult } from "../plans/planning/cli-refusals.ts";
 import { FailureType } from "../../../contract/failure.ts";
 import { deviceOf } from "../../../plan/review/reason.ts";
-import { suspensionOf } from "../../inventory/credentials/suspended-credentials.ts";
+import { rejectsLogin, suspensionOf } from "../../inventory/credentials/suspended-credentials.ts";
 
 export interface PlanEnd {
   readonly outcomes: readonly DeviceOutcome[];
@@ -64,14 +64,17 @@ async function recordFailedContact(
   { device: id, transaction, reason, message = "" }: DeviceOutcome,
 ): Promise<void> {
   const device = await context.store.device(id);
-  const suspension = device && suspensionOf(context.credentials, device);
-  // The other devices of an aborted transaction repeat the reason of the one that failed.
-  const isSilent = reason?.code === "unreachable" && deviceOf(reason) === device?.name;
+  if (device === undefined) return;
+  const suspension = suspensionOf(context.credentials, device);
   if (suspension !== undefined)
-    await recordReach(context, id, { code: FailureType.authenticationFailed, message: suspension });
+    return recordReach(context, id, { code: FailureType.authenticationFailed, message: suspension });
   // Without a transaction, the outcome only repeats what planning found.
-  else if (transaction !== undefined && isSilent)
-    await recordReach(context, id, { code: FailureType.unreachable, message });
+  if (transaction === undefined || reason === undefined) return;
+  // The other devices of an aborted transaction repeat the reason of the one that failed.
+  if (deviceOf(reason) !== device.name) return;
+  if (reason.code === "unreachable") await recordReach(context, id, { code: FailureType.unreachable, message });
+  else if (rejectsLogin(context.credentials, device))
+    await recordReach(context, id, { code: FailureType.authenticationFailed, message });
 }
 
 /** What `storePlan` kept beside the plan's documents. */

@@ -77,7 +77,7 @@ export function isTrialDue(state: CredentialState, now: number): boolean {
   return state.hasTrial || isPauseOver(state, now);
 }
 
-export function hasRejected({ rejectedBy, broken }: CredentialState, { device }: Target): boolean {
+export function hasRejected({ rejectedBy, broken }: CredentialState, { device }: Pick<Target, "device">): boolean {
   return rejectedBy.includes(device) || broken.includes(device);
 }
 

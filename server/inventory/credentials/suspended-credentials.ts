@@ -7,7 +7,7 @@ import { namesText } from "../../../plan/text/value-text.ts";
 import { notFound } from "../../base/request-error.ts";
 import type { ServerContext } from "../server-context.ts";
 import { type CredentialGuard, type CredentialRecord, type CredentialSource, sourceKey } from "./credential-guard.ts";
-import { isPauseOver, isSuspended, isTrialDue, isWrongAt, pauseMs } from "./credential-state.ts";
+import { hasRejected, isPauseOver, isSuspended, isTrialDue, isWrongAt, pauseMs } from "./credential-state.ts";
 
 type Context = Pick<ServerContext, "store" | "credentials">;
 
@@ -31,6 +31,11 @@ export function retryCredentials(guard: CredentialGuard, wanted: string | undefi
   if (wanted !== undefined && retried.length === 0)
     throw notFound("not-suspended", "no suspended credential has this reference", "tenure credentials list");
   return retried.flatMap((record) => viewOf(record) ?? []);
+}
+
+/** Whether the device has rejected one of its credentials since it last accepted it. */
+export function rejectsLogin(guard: CredentialGuard, device: DeviceRecord): boolean {
+  return sourcesOf(device).some((each) => hasRejected(guard.stateOf(each), { device: device.name }));
 }
 
 /** Why Tenure does not log in to the device, if a suspension is the cause. */
