@@ -48,7 +48,7 @@ export interface SubmissionDocument extends SubmissionOptions {
   readonly onlyDevice?: string | undefined;
   /** The version that the services of `refresh` move to. */
   readonly upgrade?: { readonly definition: string; readonly version: string } | undefined;
-  /** Its documents come from a form. */
+  /** Its documents come from a form or a port edit, and not from files. */
   readonly isUnfiled?: true | undefined;
   /** In place of files. */
   readonly portEdit?: StoredPortEdit | undefined;

@@ -1,16 +1,21 @@
 /** A form must change the service that has an object, and not add a second one. */
 import type { Diagnostic } from "../../model/diagnostic.ts";
-import { appendTo } from "../../model/grouped.ts";
+import { grouped } from "../../model/grouped.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 import type { DeviceId, ServiceState } from "../desired-state.ts";
 import { subjectText } from "../discovery/findings.ts";
 import { isResource } from "../inputs/stored-text.ts";
-import { type ResourceSummary, resourcesOn } from "../instance-details.ts";
+import type { ResourceSummary } from "../instance-details.ts";
 import { objectKey } from "./predecessors.ts";
 
 export type RivalDiagnosticCode = "object-has-service";
 
 type Service = Pick<ServiceState, "name" | "definition" | "details">;
+
+interface PlacedObject {
+  readonly device: DeviceId;
+  readonly object: ResourceSummary;
+}
 
 /** An error for each stored service that has an object which `service` gains. Instances of templates may share objects. */
 export function rivalErrors(
@@ -18,33 +23,26 @@ export function rivalErrors(
   stored: ReadonlyMap<string, ServiceState>,
   deviceName: (id: DeviceId) => string,
 ): readonly Diagnostic<RivalDiagnosticCode>[] {
-  const errors: Diagnostic<RivalDiagnosticCode>[] = [];
-  const gained = gainedObjects(service, stored.get(service.name));
+  const earlier = objectsOf(stored.get(service.name));
+  const gained = new Set([...objectsOf(service).keys()].filter((key) => !earlier.has(key)));
+  if (gained.size === 0) return [];
   const others = [...stored.values()].filter((other) => isResource(service) || isResource(other));
-  for (const other of others) {
-    const devices = new Map<string, string[]>();
-    for (const { device, object } of gained)
-      if (has(other, device, object)) appendTo(devices, subjectText(object), deviceName(device));
-    for (const [subject, names] of devices)
-      errors.push({
-        code: "object-has-service",
-        severity: "error",
-        message: `${subject} on ${namesText(names)} already belongs to service ${other.name}`,
-        places: [],
-        remedy: "edit that service, or leave out those devices",
-      });
-  }
-  return errors;
+  return others.flatMap((other) => {
+    const shared = [...objectsOf(other)].flatMap(([key, each]) => (gained.has(key) ? each : []));
+    return [...grouped(shared, ({ object }) => subjectText(object))].map(([subject, places]) => ({
+      code: "object-has-service",
+      severity: "error",
+      message: `${subject} on ${namesText(places.map(({ device }) => deviceName(device)))} already belongs to service ${other.name}`,
+      places: [],
+      remedy: "edit that service, or leave out those devices",
+    }));
+  });
 }
 
-function gainedObjects(
-  { details }: Service,
-  before: Service | undefined,
-): readonly { readonly device: DeviceId; readonly object: ResourceSummary }[] {
-  const all = details?.resources?.flatMap(({ device, resources }) => resources.map((object) => ({ device, object })));
-  return all?.filter(({ device, object }) => before === undefined || !has(before, device, object)) ?? [];
-}
-
-function has({ details }: Service, device: DeviceId, object: ResourceSummary): boolean {
-  return resourcesOn(details, device).some((each) => objectKey(each) === objectKey(object));
+/** By device and `objectKey`. */
+function objectsOf(service: Service | undefined): ReadonlyMap<string, PlacedObject> {
+  const objects = new Map<string, PlacedObject>();
+  for (const { device, resources } of service?.details?.resources ?? [])
+    for (const object of resources) objects.set(`${device} ${objectKey(object)}`, { device, object });
+  return objects;
 }

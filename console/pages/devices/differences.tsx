@@ -82,7 +82,7 @@ function List(props: { readonly device: DeviceView; readonly differences: readon
             {isOperator && (
               <fieldset className="row" aria-label={visibleText(label)}>
                 {directions.filter(isPossible).map((direction) => (
-                  <DifferenceButton key={direction} {...{ device, direction, path, label }} />
+                  <DifferenceButton key={direction} device={device} direction={direction} path={path} label={label} />
                 ))}
               </fieldset>
             )}

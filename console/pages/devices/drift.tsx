@@ -58,7 +58,8 @@ export function DriftPlanButtons({ device }: { readonly device: DeviceView }): R
   if (!useRoleOn("operator")(device) || sync.kind !== "drift") return null;
   const button = (direction: "enforce" | "accept", label: string, about: string): ReactNode => (
     <RequestButton
-      {...{ label, about }}
+      label={label}
+      about={about}
       send={(options) => api.call("POST /v1/plans", { body: { ...options, direction, devices: [id] } })}
     />
   );

@@ -74,9 +74,7 @@ function timeLines({ window, requestedWindow, schedule = [] }: PlanDetail): read
 
 function gitLines({ leavesBehind = [] }: PlanDetail): readonly string[] {
   if (leavesBehind.length === 0) return [];
-  return [
-    `Not in Git: the files of ${namesText(leavesBehind)} lack this change until somebody pulls it. It stays in effect meanwhile.`,
-  ];
+  return [`Not in Git: the files of ${namesText(leavesBehind)} lack this change until somebody pulls it.`];
 }
 
 const REASONS: Readonly<Record<string, string>> = {

@@ -57,7 +57,13 @@ export function PermissionFields({ request, names }: FieldsProps): ReactNode {
   const causes = [...causesOf(submitError ?? checkError), checked?.review.leavesDrift ? "drift" : undefined];
   if (request.isOutdated) return null;
   return (
-    <Options {...{ names, causes }} value={permissions} isDisabled={request.isSubmitting} onChange={request.check} />
+    <Options
+      names={names}
+      causes={causes}
+      value={permissions}
+      isDisabled={request.isSubmitting}
+      onChange={request.check}
+    />
   );
 }
 

@@ -7,7 +7,7 @@ import type { ServiceDetail } from "../../../contract/api/services/views.ts";
 import { isBuiltInKind } from "../../../plan/review/services/document-label.ts";
 import { useRoute } from "../../api/queries.ts";
 import { api } from "../../api/request.ts";
-import { Loaded } from "../../components/feedback.tsx";
+import { Failure, Loaded } from "../../components/feedback.tsx";
 import { Links } from "../../components/links.tsx";
 import { Card, PageHeader } from "../../components/page-header.tsx";
 import { Table } from "../../components/table.tsx";
@@ -44,10 +44,12 @@ function DefinitionChoice(): ReactNode {
       <Name>{name}</Name>
     </Link>
   );
-  const templates = useRoute("GET /v1/definitions", {}).data?.filter(({ kind }) => kind === "definition") ?? [];
+  const definitions = useRoute("GET /v1/definitions", {});
+  const templates = definitions.data?.filter(({ kind }) => kind === "definition") ?? [];
   return (
     <>
       <PageHeader title="New service" about="Choose what to add. To change an existing object, edit its service." />
+      <Failure error={definitions.error} />
       {templates.length > 0 && (
         <Card title="Your team’s templates">
           <Table

@@ -26,7 +26,7 @@ export function ServiceActions({ service }: { readonly service: ServiceDetail })
       )}
       <RequestButton
         label="Remove"
-        about="Deletes the service, and the configuration that no other service uses."
+        about="Removes the service. The plan shows which configuration is deleted with it."
         send={(options) =>
           api.call("POST /v1/services/:service/removal", {
             params: { service: name },

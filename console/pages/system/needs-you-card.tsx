@@ -64,11 +64,13 @@ function useIsMine(status: StatusView | undefined): (plan: PlanSummary) => boole
   const operates = useRoleOn("operator");
   const operated = status?.devices.filter(operates) ?? [];
   const names = new Set(operated.map(({ name }) => name));
-  return ({ author, requestedBy, devices }) =>
+  // A summary names only the first devices, so one of the others may be theirs.
+  return ({ author, requestedBy, devices, deviceCount }) =>
     user !== undefined &&
     (user.roles.includes("operator") ||
       [author, requestedBy].includes(user.name) ||
-      devices.some((name) => names.has(name)));
+      devices.some((name) => names.has(name)) ||
+      (names.size > 0 && deviceCount > devices.length));
 }
 
 interface ShownAlert {

@@ -77,12 +77,11 @@ export async function compilePortEdit(
           files: put.files,
           repair: put.repair.length > 0 && put.repair,
           expect: names.map((service) => ({ service, digest: digests.get(service) })),
+          isUnfiled: true,
           unfiled: unfiledServices(put, services, id),
         };
         const documents = await readDocuments(context, submission, terms);
-        // The documents come from the store and not from a file, so they cannot repeat a put that was reverted.
-        const { history: _history, ...state } = presentState(context, documents, terms);
-        return compilePut(documents, state);
+        return compilePut(documents, presentState(context, documents, terms));
       },
     },
   );

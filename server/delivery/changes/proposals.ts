@@ -121,12 +121,11 @@ async function compile(
         throwIfCancelled,
         unread,
       };
-      if (document.portEdit !== undefined) return compilePortEdit(context, document.portEdit, terms);
-      const compiled = await compilePut({ ...context, agent, limitsSecretRefs }, document, terms).catch(
-        async (error: unknown) => {
-          throw error instanceof RefusedError ? await redactedRefusal(context, document, error) : error;
-        },
-      );
+      const limited = { ...context, agent, limitsSecretRefs };
+      if (document.portEdit !== undefined) return compilePortEdit(limited, document.portEdit, terms);
+      const compiled = await compilePut(limited, document, terms).catch(async (error: unknown) => {
+        throw error instanceof RefusedError ? await redactedRefusal(context, document, error) : error;
+      });
       const [silent] = unread;
       // Such a request asked for nothing but this repair.
       if (silent && document.repair === undefined && compiled.proposal.body.services.length === 0)

@@ -34,10 +34,13 @@ export function presentState(context: CompileContext, documents: PutDocuments, t
     schemasOf: (state) => schemasFor(context, state),
     targetsIn: async (state) => targetFinder(context, records, state, await schemasFor(context, state)),
     pools: (users) => poolSources(context, store, users),
-    history: {
-      revertOf: revertFinder(documents),
-      linksAt: (service, revision) => earlierLinks(context, service, revision),
-    },
+    // A document without a file cannot repeat a put that was reverted.
+    ...(documents.submission.isUnfiled !== true && {
+      history: {
+        revertOf: revertFinder(documents),
+        linksAt: (service, revision) => earlierLinks(context, service, revision),
+      },
+    }),
     accessOf: accessFinder(context, records),
     driftOf: terms.driftOf,
     mayRetry: (waiting) => includableServices(context.store, waiting, terms.roles),

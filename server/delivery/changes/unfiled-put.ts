@@ -7,9 +7,7 @@ import { orRefuse, refusal } from "../../inventory/compile-context.ts";
 import type { PutDocuments } from "./put-documents.ts";
 
 export async function unfiledPut(documents: PutDocuments, present: PresentState): Promise<ProposedPut> {
-  // Without a file, a document cannot repeat a put that was reverted.
-  const { history: _history, ...state } = present;
-  const proposed = orRefuse(await put(withUnfiledServices(documents), state));
+  const proposed = orRefuse(await put(withUnfiledServices(documents), present));
   refuseRivals(proposed, documents);
   return proposed;
 }

@@ -5,6 +5,7 @@ import type { ServiceForm } from "../../../../contract/api/services/views.ts";
 import type { Diagnostic, SourcePosition } from "../../../../model/diagnostic.ts";
 import { isBuiltInKind } from "../../../../plan/review/services/document-label.ts";
 import { entriesOf, fieldText, isCollection } from "../../../../services/discovery/document-text.ts";
+import { slug } from "../../../../services/discovery/file-places.ts";
 import { type FieldPath, hideSecrets, restoreSecrets } from "../../../../services/review/parameter-secrets.ts";
 import { formValue, scalarText, writtenValue } from "./form-values.ts";
 
@@ -54,12 +55,8 @@ export function serviceName(draft: Draft): string {
   if (draft.name.trim() !== "" || !isResourceDraft(draft)) return draft.name.trim();
   const spec = Object.fromEntries(entriesOf(draft.parameters));
   const identity = IDENTITY_FIELDS.map((field) => spec[field]).find((value) => value !== undefined);
-  const words = [draft.others["kind"], identity, targetsOf(draft.targets)[0]].map(scalarText).join("-");
-  return words
-    .toLowerCase()
-    .replaceAll(/[^a-z\d]+/gu, "-")
-    .slice(0, MAX_NAME)
-    .replace(/-$/u, "");
+  const words = [draft.others["kind"], identity, targetsOf(draft.targets)[0]].map(scalarText);
+  return slug(words.join(" ")).slice(0, MAX_NAME).replace(/-$/u, "");
 }
 
 export function documentOf(draft: Draft): string {

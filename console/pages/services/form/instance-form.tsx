@@ -22,13 +22,13 @@ const NO_PROBLEMS: readonly Problem[] = [];
 
 interface FormProps {
   readonly form: ServiceForm;
-  /** The devices of a new service, with commas between them. */
+  /** The first target of a new service: a name or a selector. */
   readonly devices: string;
 }
 
 export function InstanceForm({ form, devices }: FormProps): ReactNode {
   const isNew = form.instance === undefined;
-  const [initial] = useState(() => ({ ...draftOf(form), ...(isNew && { targets: devices.replaceAll(",", "\n") }) }));
+  const [initial] = useState(() => ({ ...draftOf(form), ...(isNew && { targets: devices }) }));
   const isResource = isResourceDraft(initial);
   const [schema] = useState(() => (isResource ? kindSchema(form.schema) : form.schema));
   const [validator] = useState(() => parameterValidator(schema, initial.secrets));
@@ -116,7 +116,7 @@ function OriginHint({ origin }: { readonly origin: string | undefined }): ReactN
   const text =
     origin === undefined
       ? "If a file defines this service, the next put of that file overwrites this edit."
-      : `This service belongs to ${origin}. After the change, “tenure pull” writes this edit there.`;
+      : `This service belongs to ${origin}. After the change, “tenure pull” writes this edit there. Until then, a change of its file overwrites the edit.`;
   return (
     <p className="hint">
       <Sentence>{text}</Sentence>
