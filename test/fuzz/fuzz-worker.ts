@@ -15,12 +15,11 @@ export interface FuzzWork {
 
 /** Sent once, at the end, or when an iteration fails. */
 export type FuzzMessage =
-  | { readonly kind: "done" }
-  | { readonly kind: "failed"; readonly iteration: number; readonly reason: string };
+  { readonly kind: "done" } | { readonly kind: "failed"; readonly iteration: number; readonly reason: string };
 
 const work = workerData as FuzzWork;
 const progress = new Int32Array(work.progress);
-const target = fuzzTarget(work.target, work.seed);
+const target = await fuzzTarget(work.target, work.seed);
 parentPort?.postMessage(runAll());
 
 function runAll(): FuzzMessage {

@@ -115,7 +115,7 @@ async function runWorker(work: FuzzWork): Promise<Finding | undefined> {
 async function save(name: TargetName, { iteration, reason }: Finding, seed: number, folder: string): Promise<void> {
   const file = join(folder, `${name}-${String(seed)}-${String(iteration)}`);
   await mkdir(folder, { recursive: true });
-  await writeFile(`${file}.input`, fuzzTarget(name, seed).textOf(iteration));
+  await writeFile(`${file}.input`, (await fuzzTarget(name, seed)).textOf(iteration));
   await writeFile(`${file}.txt`, `${reason}\n`);
   const again = `npm run fuzz -- --target ${name} --seed ${String(seed)} --iteration ${String(iteration)}`;
   console.error(`${name}: ${reason.split("\n")[0] ?? ""}\n  text: ${file}.input\n  again: ${again}`);

@@ -1,6 +1,6 @@
 /** What is fuzzed: for each language where its texts come from, and what has to hold for every one of them. */
 import { isDeepStrictEqual } from "node:util";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { dataFromJsonText } from "../../codec/json/data-from-json.ts";
 import { dataToJson } from "../../codec/json/data-to-json.ts";
 import { type JsonValue, formatJson } from "../../codec/json/json-value.ts";
@@ -132,7 +132,7 @@ export const PARSER_TARGETS = ["xml", "json", "yang"] as const;
 export const TARGET_NAMES = [...PARSER_TARGETS, "expressions", "selectors", "documents"] as const;
 export type TargetName = (typeof TARGET_NAMES)[number];
 
-export function fuzzTarget(name: TargetName, seed: number): FuzzTarget {
+export async function fuzzTarget(name: TargetName, seed: number): Promise<FuzzTarget> {
   switch (name) {
     case "expressions":
     case "selectors":
@@ -298,8 +298,8 @@ function plain(value: JsonValue): unknown {
 }
 
 /** One module of a set that goes together is changed; the others are as they should be. */
-function yangTarget(seed: number): FuzzTarget {
-  const corpus = fc.sample(arbitraryModules, { seed, numRuns: CORPUS });
+async function yangTarget(seed: number): Promise<FuzzTarget> {
+  const corpus = await fc.sample(arbitraryModules, { seed, numRuns: CORPUS });
   const chosen = (iteration: number): { readonly sources: readonly YangSource[]; readonly changed: YangSource } => {
     const random = new Random(seed + iteration);
     const sources = random.of(corpus);

@@ -1,6 +1,7 @@
 /** Random sequences of requests and faults against the whole product. See "Model-based test" in docs/development/testing.md. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, test } from "vitest";
+import { checkOnce } from "./check-once.ts";
 import { runCount, testSeed } from "../support/seed.ts";
 import { Product } from "./product.ts";
 import { commandOf, runSequence } from "./run-sequence.ts";
@@ -30,13 +31,13 @@ const sequences = rounds.flatMap((round) => themes.map((each) => ({ ...each, rou
 // Each sequence is a test: a failure stops no other, and `-t` repeats one alone.
 for (const { name, theme, seed, round } of sequences)
   test(`random sequence: ${name} ${round}`, { timeout: 0 }, async () => {
-    const result = await fc.check(
-      fc.asyncProperty(
+    const result = await checkOnce(
+      fc.property(
         openingOf(theme),
         fc.commands([stepOf(theme).map(commandOf)], { maxCommands: MAX_STEPS, size: "max" }),
         async (opening, commands) => void (await runSequence(product, [...opening.map(commandOf), ...commands])),
       ),
-      { seed, path: String(round), numRuns: 1, unbiased: true, endOnFailure: !SHRINKS },
+      { seed, round, shrinks: SHRINKS },
     );
     if (!result.failed) return;
     const [opening = [], commands] = result.counterexample ?? [];

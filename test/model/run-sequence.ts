@@ -1,5 +1,5 @@
 /** Runs steps against the product and the model. A failure has the transcript of the steps. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { checkStore } from "./compare.ts";
 import type { Product } from "./product.ts";
 import { compareReport } from "./reporting.ts";

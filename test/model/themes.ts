@@ -1,5 +1,5 @@
 /** How often each step is drawn. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { CLI, DEVICES, type Instance, NATIVE } from "./reference.ts";
 import { PHRASES } from "./searching.ts";
 import { ROTATION_FAULTS, SUSPENDED_BEFORE, APPROVED, type FileEdit, type Planning, type Step } from "./steps.ts";

@@ -7,7 +7,7 @@ import { startSite } from "../support/pipeline-site.ts";
 import { CONFIRM, UNDRAIN, procedureLab } from "../support/procedure-lab.ts";
 import { runCount, testSeed } from "../support/seed.ts";
 
-const CHANGES = edgeChanges(testSeed(), runCount(4, 60));
+const CHANGES = await edgeChanges(testSeed(), runCount(4, 60));
 /** The routers' timers are at most 3 s. */
 const TIMING = "--check-delay 4s --settle 6s --check-hold 4s";
 const CHECK = { check: "state", delay: "2s", settle: "6s" };

@@ -1,5 +1,5 @@
 /** Seeded walks of typed commands on real FRR. After each command the router must be as predicted. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { dialectOf } from "../../codec/cli/dialect.ts";
 import { predict } from "../../codec/cli/predict/predict.ts";
@@ -96,7 +96,7 @@ describe.skipIf(lacksRouters).each(FRR_RELEASES)("FRR %s", (release) => {
     const session = await openVtysh(router);
     onTestFinished(() => session.close());
     await session.send("configure");
-    const numbers = fc.sample(fc.noBias(fc.nat()), { seed: testSeed(), numRuns: ROUNDS * 12 });
+    const numbers = await fc.sample(fc.noBias(fc.nat()), { seed: testSeed(), numRuns: ROUNDS * 12 });
     const rounds = Array.from({ length: ROUNDS }, () => randomCommands(rows, (limit) => numbers.shift() % limit));
 
     const { mismatches, changes } = await walk(session, [setup, ...rounds]);

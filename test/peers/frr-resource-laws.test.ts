@@ -1,5 +1,5 @@
 /** The laws of a resource, judged by real FRR: it takes every edit as planned, and passes the routes that documents say. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { FrrRouter } from "../../client/demo/frr-router.ts";
 import { FRR_RELEASES } from "../support/cli/frr-releases.ts";
@@ -145,7 +145,7 @@ router bgp ${LOCAL_AS}
     afterAll(() => Promise.all([judge?.stop(), feeder?.stop(), watcher?.stop()]));
 
     test("the routes that pass two random policies are those that the documents say, also after edits", async () => {
-      const samples = fc.sample(fc.tuple(firstRouting, fc.array(routingEdit, { minLength: 2, maxLength: 2 })), {
+      const samples = await fc.sample(fc.tuple(firstRouting, fc.array(routingEdit, { minLength: 2, maxLength: 2 })), {
         seed: testSeed(),
         numRuns: runCount(2, 30),
       });

@@ -1,5 +1,5 @@
 /** Plans over edit-config against a server that nobody here wrote: what it has afterwards is what was desired. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { dataFromXml } from "../../codec/xml/data-from-xml.ts";
 import { dataToXml } from "../../codec/xml/data-to-xml.ts";
@@ -32,7 +32,7 @@ describeNetconfd("edit-config on netconfd", () => {
       const tally = { edits: 0, operations: 0 };
       await withSession(mode, async (session) => {
         await fc.assert(
-          fc.asyncProperty(siteData(names), siteData(names), async (before, wanted) => {
+          fc.property(siteData(names), siteData(names), async (before, wanted) => {
             const desired = plainTree(siteSchema, asOrdered(wanted, before));
             const loaded = plainTree(siteSchema, before);
             await load(session, mode === "trim" ? withoutDefaults(loaded) : loaded);

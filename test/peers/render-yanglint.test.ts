@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { SITE_MODULES, siteData, siteSchema } from "../support/arbitrary-site.ts";
 import { carryOut } from "../support/carry-out.ts";
@@ -37,9 +37,9 @@ describePeer("plans in other protocols, beside yanglint", missingYanglintProgram
     );
   }
 
-  it(`${String(PAIRS)} pairs: every result is valid and prints as the desired configuration does`, () => {
+  it(`${String(PAIRS)} pairs: every result is valid and prints as the desired configuration does`, async () => {
     let results = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(siteData(), siteData(), (desired, observed) => {
         const carriedOut = carryOut(plainTree(siteSchema, desired), plainTree(siteSchema, observed));
         const wanted = asYanglintHasIt(desired);

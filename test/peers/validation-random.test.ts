@@ -2,7 +2,7 @@
  * Random configurations of modules that are full of constraints: ours and libyang agree on which are valid, and the
  * error-app-tag of the one error that libyang gives is among ours.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { describePeer } from "../support/peer-suite.ts";
 import { validateTree } from "../../model/validation/validate-tree.ts";

@@ -1,5 +1,5 @@
 /** Combinations of faults that nobody wrote down. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { FaultAction } from "../../simulator/faults/faults.ts";
 import { type Cell, allCells, fault } from "../faults/cell.ts";
 import { MTU, contactXml } from "../faults/changes.ts";
@@ -42,10 +42,10 @@ const anyFault = fc.oneof(
 );
 
 /** The seed of the run selects them. */
-export function randomCells(count: number): Cell[] {
+export async function randomCells(count: number): Promise<Cell[]> {
   const plain = allCells([{ name: "" }, { name: "the neighbour fails, ", aborts: true }]);
   const combinations = fc.tuple(fc.constantFrom(...plain), fc.array(anyFault, { minLength: 2, maxLength: 4 }));
-  return fc.sample(fc.noBias(combinations), count).map(([cell, picks]) => {
+  return (await fc.sample(fc.noBias(combinations), count)).map(([cell, picks]) => {
     const faults = picks.map(({ operation, action, occurrence }, index) =>
       fault(operation, action, { id: String(index), occurrence }),
     );

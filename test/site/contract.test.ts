@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { z } from "zod";
 import { readYaml, roundedData } from "../../codec/yaml/read-yaml.ts";
@@ -160,24 +160,19 @@ describeTendcf(NAME, (tendcf) => {
       expect(Math.min(verdicts.true, verdicts.false)).toBeGreaterThan(500);
     });
 
-    it("and after several changes of any site", () => {
-      fc.assert(
+    it("and after several changes of any site", async () => {
+      await fc.assert(
         fc.property(changedInputs, ({ schema, document }) => void expectOneVerdict(schema, document)),
         { numRuns: 3_000 },
       );
     });
   });
 
-  it("jsonschema gives the verdicts that we have from the same schemas", () => {
-    const asked = [
-      ...fc.sample(changedInputs, 1_000),
-      ...goals.flatMap(({ goal }) =>
-        fc.sample(change, 20).map(({ place, mode, value }) => ({
-          schema: "goal-file" as const,
-          document: withChange(goal as unknown as Json, place, mode, value),
-        })),
-      ),
-    ];
+  it("jsonschema gives the verdicts that we have from the same schemas", async () => {
+    const asked = await fc.sample(changedInputs, 1_000);
+    for (const { goal } of goals)
+      for (const { place, mode, value } of await fc.sample(change, 20))
+        asked.push({ schema: "goal-file", document: withChange(goal as unknown as Json, place, mode, value) });
     const theirs = tendcf.judge(asked.map((each) => ({ ask: "valid", ...each })));
     const differing = asked.filter(({ schema, document }, index) => byOurs(schema, document) !== theirs[index]);
     expect(differing).toEqual([]);

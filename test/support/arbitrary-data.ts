@@ -1,5 +1,5 @@
 /** Generated schemas and data for properties: every kind of node and type, names shared by modules, hostile texts. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parseValue } from "../../model/values/canonical-value.ts";
 import type {
   AnydataSchema,

@@ -1,5 +1,5 @@
 /** What is and what shall be, generated: two configurations of one schema that have much in common. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   type Children,
   type DataNode,

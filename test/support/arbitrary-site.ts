@@ -1,6 +1,6 @@
 /** Generated configurations of the module `tenure-test-plans`, valid ones, that differ in everything a plan can say. */
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Schema } from "../../model/schema.ts";
 import { type YangSource, compileYang } from "../../model/yang/compile-yang.ts";
 import type { Json } from "../verdicts/verdict-case.ts";

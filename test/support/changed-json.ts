@@ -1,5 +1,5 @@
 /** Documents in which anything was changed: for laws that say that two readers agree on all of them. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 export type Json = null | string | number | boolean | readonly Json[] | { readonly [name: string]: Json };
 export type Fields = Readonly<Record<string, Json>>;

@@ -1,5 +1,5 @@
 /** A network whose nodes may stand only while others say so, to put operations in order. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { formatInstancePath } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";

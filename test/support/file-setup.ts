@@ -1,6 +1,6 @@
 /** Runs before each test file. */
 import module from "node:module";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, afterEach, vi } from "vitest";
 import { takeCpuSeconds } from "./file-costs.ts";
 import { watchDatabase } from "./foreign-hang.ts";

@@ -1,5 +1,5 @@
 /** Random submissions, removals and imports on the network of the ownership tests: few places, so that they meet. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Shape } from "./ownership-model.ts";
 import { at } from "./ownership-network.ts";
 import type { OwnershipStory, StoryRule, StoryService } from "./ownership-story.ts";

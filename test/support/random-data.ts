@@ -1,5 +1,5 @@
 /** What the generators of random configurations share. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Json } from "../verdicts/verdict-case.ts";
 
 export function maybe<T>(value: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> {

@@ -1,5 +1,5 @@
 /** Random steps in the life of some devices and services, for histories over the network of the ownership stories. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type Diagnostic, formatDiagnostic } from "../../model/diagnostic.ts";
 import type { Explanation } from "../../services/ownership/explanation.ts";
 import { at } from "./ownership-network.ts";

@@ -1,5 +1,5 @@
 /** A module full of constraints, and random configurations of it: interfaces and VLANs that refer to each other. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Json } from "../verdicts/verdict-case.ts";
 import { maybe, present, rarely } from "./random-data.ts";
 

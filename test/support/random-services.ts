@@ -2,7 +2,7 @@
  * A module full of constraints, and random configurations of it: order that the user gives, numbers of entries, unions of
  * references, paths with predicates, choices in choices with defaults, `when` on every kind of statement that may have one.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Json } from "../verdicts/verdict-case.ts";
 import { maybe, present, rarely } from "./random-data.ts";
 

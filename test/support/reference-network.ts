@@ -1,5 +1,5 @@
 /** A network whose nodes refer to each other in every way that YANG has, to put operations in order and to find what Tenure comes in through. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parseCanonicalPath } from "../../model/values/canonical-value.ts";
 import type { Schema } from "../../model/schema.ts";
 import { type DataTree, findNode } from "../../model/tree.ts";

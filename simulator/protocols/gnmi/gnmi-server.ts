@@ -117,7 +117,7 @@ class GnmiServer {
 
   /** gNMI has no sessions: every RPC is a login. */
   async #serve<Value>(
-    call: Pick<Call, "getPeer" | "metadata"> & EventEmitter,
+    call: Pick<Call, "getPeer" | "metadata" | "getAuthContext"> & EventEmitter,
     request: Omit<ReceivedRequest, "protocol">,
     handle: (faults: readonly Fault[]) => Handled<Value>,
   ): Promise<Answer<Value>> {
@@ -156,7 +156,7 @@ function serverCredentials({ ca, cert, key }: TlsIdentity, { security }: GnmiSer
   return ServerCredentials.createSsl(Buffer.from(ca), [pair], security === "mutual-tls");
 }
 
-function credentialsOf(call: Pick<Call, "metadata">): Credentials {
+function credentialsOf(call: Pick<Call, "metadata" | "getAuthContext">): Credentials {
   const text = (key: string): string | undefined => call.metadata.get(key)[0]?.toString();
   const token = /^Bearer (.*)$/u.exec(text("authorization") ?? "")?.[1];
   if (token !== undefined) return { kind: "token", token };

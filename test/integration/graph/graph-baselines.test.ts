@@ -1,5 +1,5 @@
 /** Whichever writes become baselines, every read of data nodes equals that of a plain list of versions. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { type ItemForm, schemaPathOf } from "../../../graph/apply/forms.ts";
 import { valueOf } from "../../../graph/baseline/column.ts";
@@ -35,7 +35,7 @@ const step = fc.record({
   device: fc.constantFrom(...DEVICES),
   writes: fc.uniqueArray(write, { selector: ({ path }) => path, maxLength: 5 }),
 });
-const STEPS = fc.sample(step, { seed: testSeed("TENURE_BASELINE_SEED"), numRuns: 20 });
+const STEPS = await fc.sample(step, { seed: testSeed("TENURE_BASELINE_SEED"), numRuns: 20 });
 
 interface Version {
   readonly device: string;

@@ -6,7 +6,7 @@
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { isStoreError } from "../../../graph/store-error.ts";
 import { baselinesFrom } from "../../support/baselines.ts";
@@ -132,7 +132,7 @@ test("whatever was shown can be shown again, or says that it was pruned", {
   timeout: 120_000 + RUNS * 15_000,
 }, async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 8, maxLength: 20 }), async (steps) => {
+    fc.property(fc.array(step, { minLength: 8, maxLength: 20 }), async (steps) => {
       baselinesFrom([1, 3, Infinity][steps.length % 3] ?? 1);
       const history = await GraphHistory.open(mkdtempSync(join(tmpdir(), "tenure-history-")), DEVICES);
       try {

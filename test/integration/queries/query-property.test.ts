@@ -1,5 +1,5 @@
 /** Queries at random revisions equal a plain walk of `show --as json`, with the module's defaults written out by hand. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { openTestApi } from "../../support/api-server.ts";
 import { baselinesFrom } from "../../support/baselines.ts";
@@ -72,7 +72,7 @@ test("rows, pages and groups at random revisions equal a walk of show", async ()
   baselinesFrom(9);
   const api = await openTestApi();
   const seed = testSeed();
-  const changes = fc.sample(change, { seed, numRuns: runCount(20, 200) });
+  const changes = await fc.sample(change, { seed, numRuns: runCount(20, 200) });
   for (const { device, defaultMtu, ports, system } of changes) {
     const content = { "net:system": system, "net:ports": { port: ports } };
     await importConfig(api.store, device, content, { modules: { net: netModule(defaultMtu) } });
@@ -80,7 +80,9 @@ test("rows, pages and groups at random revisions equal a walk of show", async ()
   const devices = ["r1", "r2", "r10"].filter((name) => changes.some(({ device }) => device === name));
   const questions = fc.tuple(fc.integer({ min: 1, max: changes.length }), fc.integer({ min: 2, max: 12 }));
   let compared = 0;
-  for (const [index, [revision, limit]] of fc.sample(questions, { seed, numRuns: runCount(48, 800) }).entries()) {
+  for (const [index, [revision, limit]] of (
+    await fc.sample(questions, { seed, numRuns: runCount(48, 800) })
+  ).entries()) {
     const [path, where, keep = () => true] = QUERIES[index % QUERIES.length]!;
     const [expected, missing]: [unknown[][], string[]] = [[], []];
     for (const device of devices) {
@@ -90,7 +92,7 @@ test("rows, pages and groups at random revisions equal a walk of show", async ()
       else expected.push(...walk(shown.body, path, mtu!).flatMap((row) => (keep(row[1]) ? [[device, ...row]] : [])));
     }
     const pages = [(await ask(api, { path, where, revision, limit })).body];
-    for (let cursor; (cursor = pages.at(-1)!.next) !== undefined; )
+    for (let cursor; (cursor = pages.at(-1)!.next) !== undefined;)
       pages.push((await ask(api, { path, where, revision, limit, cursor })).body);
     const rows = pages.flatMap((page) => page.rows).map((row) => [row.device, row.path, row.value, row.default]);
     const sorted = (all: unknown[][]) => all.toSorted((a, b) => (`${a[0]} ${a[1]}` < `${b[0]} ${b[1]}` ? -1 : 1));

@@ -1,5 +1,5 @@
 /** Random histories of puts, removals, open plans, rejections, rollbacks and devices that miss a plan, on a real store. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { CompiledProposal } from "../../../contract/activities/plan.ts";
 import { FailureType } from "../../../contract/failure.ts";
@@ -128,7 +128,7 @@ class Network {
 
 test("no value is ever held twice or taken from a device that is behind, and only a rollback changes the value of a key", async () => {
   const seen = { committed: 0, stale: 0, refused: 0 };
-  const history = fc.asyncProperty(fc.array(step, { minLength: 25, maxLength: 30 }), async (steps) => {
+  const history = fc.property(fc.array(step, { minLength: 25, maxLength: 30 }), async (steps) => {
     const lab = await ServiceLab.open();
     try {
       for (const device of DEVICES) await lab.add(device);

@@ -1,5 +1,5 @@
 /** Draws weeks. A theme's opening sets the scene, and random steps follow. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { CLI } from "../reference.ts";
 import type { Table } from "../tables.ts";
 import { record, sometimes, weighted } from "../themes.ts";

@@ -1,6 +1,7 @@
 /** Random weeks of calendars, carried approvals, late devices and procedures. See "Model-based test" in docs/development/testing.md. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { checkOnce } from "../check-once.ts";
 import { runCount, testSeed } from "../../support/seed.ts";
 import { Product } from "../product.ts";
 import { PROCEDURE_SITUATIONS } from "./procedures/situations.ts";
@@ -58,9 +59,9 @@ function testWeeks<Step>(
     const title = `random ${kind}: ${name} ${round}`;
     test(title, { timeout: 0 }, async () => {
       const seed = SEED * themes.length + index;
-      const result = await fc.check(
-        fc.asyncProperty(weeks(round), (plan) => runWeek(title, plan)),
-        { seed, path: String(round), numRuns: 1, unbiased: true, endOnFailure: !SHRINKS },
+      const result = await checkOnce(
+        fc.property(weeks(round), (plan) => runWeek(title, plan)),
+        { seed, round, shrinks: SHRINKS },
       );
       if (!result.failed) return;
       reached.delete(title);

@@ -1,5 +1,5 @@
 /** Cuts words off configured lines and negates them. The simulator says what a switch does with each. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { dialectOf } from "../../../codec/cli/dialect.ts";
 import { treeOf } from "../../../codec/cli/predict/state.ts";
@@ -128,7 +128,7 @@ test.for(SUBJECTS)("%s %s: no short negation vanishes or becomes a stray line", 
     const all = [...new Map(cuts.map((rows) => [rows.join("\n"), rows])).values()];
     const size = Math.min(all.length, runCount(40, Infinity));
     const sample = fc.subarray(all, { minLength: size, maxLength: size });
-    for (const rows of fc.sample(sample, { seed: testSeed(), numRuns: 1 }).flat()) {
+    for (const rows of (await fc.sample(sample, { seed: testSeed(), numRuns: 1 })).flat()) {
       const { outcome, changes, isKnown } = loaded(model, start, rows);
       counts[outcome] = (counts[outcome] ?? 0) + 1;
       const shown = (): readonly string[] => (release === undefined ? [] : typedOnSwitch(release, config, rows));

@@ -1,5 +1,5 @@
 import canonicalize from "canonicalize";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { dataFromJson, dataFromJsonText } from "../../../codec/json/data-from-json.ts";
 import { type DataToJsonOptions, dataToJson } from "../../../codec/json/data-to-json.ts";
@@ -44,9 +44,9 @@ function throughJson(tree: DataTree, options: DataToJsonOptions, layout: "compac
   return valueOf(dataFromJsonText(tree.schema, text, { ...tagged, dialect, source: "test" }));
 }
 
-it("generates schemas from at least 90 % of the statements that the compiler knows", () => {
+it("generates schemas from at least 90 % of the statements that the compiler knows", async () => {
   const count = new StatementCount();
-  for (const sources of fc.sample(arbitraryModules, 100)) count.add(sources);
+  for (const sources of await fc.sample(arbitraryModules, 100)) count.add(sources);
   const [reached, varied] = [percentageBut(count.missing), percentageBut(count.fixed)];
   const left = [...count.missing, ...count.fixed].join(", ");
   console.log(
@@ -56,8 +56,8 @@ it("generates schemas from at least 90 % of the statements that the compiler kno
   expect(varied).toBeGreaterThanOrEqual(80);
 });
 
-it("reads from XML what it wrote, configuration and state", () => {
-  fc.assert(
+it("reads from XML what it wrote, configuration and state", async () => {
+  await fc.assert(
     fc.property(arbitraryData({ origins: ["set", "default"], opaque: "xml", nodes: "all" }), (tree) => {
       expect(outlineOf(throughXml(tree))).toEqual(outlineOf(tree));
     }),
@@ -65,8 +65,8 @@ it("reads from XML what it wrote, configuration and state", () => {
   );
 });
 
-it("reads the same from the elements of a document as from its text", () => {
-  fc.assert(
+it("reads the same from the elements of a document as from its text", async () => {
+  await fc.assert(
     fc.property(arbitraryData({ origins: ["set", "default"], opaque: "xml", nodes: "all" }), (tree) => {
       const read = parseXml(xmlTextOf(tree));
       if (read.kind === "failed") throw new Error(read.error.message);
@@ -77,8 +77,8 @@ it("reads the same from the elements of a document as from its text", () => {
   );
 });
 
-it("reads every top-level element from XML by itself, so that all prefixes are declared where they are used", () => {
-  fc.assert(
+it("reads every top-level element from XML by itself, so that all prefixes are declared where they are used", async () => {
+  await fc.assert(
     fc.property(arbitraryData({ origins: ["set"], opaque: "xml" }), (tree) => {
       const elements = valueOf(dataToXml(tree)).map((element) => {
         const text = formatXml(element);
@@ -92,8 +92,8 @@ it("reads every top-level element from XML by itself, so that all prefixes are d
   );
 });
 
-it("reads from RFC 7951 JSON what it wrote, configuration and state, with tags of defaults", () => {
-  fc.assert(
+it("reads from RFC 7951 JSON what it wrote, configuration and state, with tags of defaults", async () => {
+  await fc.assert(
     fc.property(
       arbitraryData({ origins: ["set", "default"], opaque: "json", nodes: "all" }),
       fc.constantFrom("compact", "indented"),
@@ -105,8 +105,8 @@ it("reads from RFC 7951 JSON what it wrote, configuration and state, with tags o
   );
 });
 
-it("reads the same from values as from their text", () => {
-  fc.assert(
+it("reads the same from values as from their text", async () => {
+  await fc.assert(
     fc.property(arbitraryData({ origins: ["set", "default"], opaque: "json", nodes: "all" }), (tree) => {
       const json = valueOf(dataToJson(tree, { defaults: "tag" }));
       const text = formatJson(json, { layout: "compact" });
@@ -117,8 +117,8 @@ it("reads the same from values as from their text", () => {
   );
 });
 
-it("keeps data that goes from one encoding into the other and back", () => {
-  fc.assert(
+it("keeps data that goes from one encoding into the other and back", async () => {
+  await fc.assert(
     fc.property(arbitraryData({ origins: ["set", "default"], opaque: "none", nodes: "all" }), (tree) => {
       const viaXml = throughXml(tree);
       expect(outlineOf(throughJson(viaXml, { defaults: "tag" }))).toEqual(outlineOf(tree));
@@ -129,8 +129,8 @@ it("keeps data that goes from one encoding into the other and back", () => {
   );
 });
 
-it("keeps origins and opaque XML in the JSON of our own documents", () => {
-  fc.assert(
+it("keeps origins and opaque XML in the JSON of our own documents", async () => {
+  await fc.assert(
     fc.property(arbitraryData({ origins: ["set", "default", "unknown"], opaque: "xml" }), (tree) => {
       const json = valueOf(dataToJson(tree, { dialect: "tenure", defaults: "write", origins: "annotate" }));
       const read = dataFromJson(tree.schema, json, { ...tagged, dialect: "tenure" });
@@ -140,13 +140,13 @@ it("keeps origins and opaque XML in the JSON of our own documents", () => {
   );
 });
 
-it("gives equal goals for equal data in any order, in the bytes of RFC 8785", () => {
+it("gives equal goals for equal data in any order, in the bytes of RFC 8785", async () => {
   const pairs = arbitrarySchema.chain((schema) =>
     arbitraryTree(schema, { origins: ["set"], opaque: "xml" }).chain((tree) =>
       fc.record({ tree: fc.constant(tree), seed: fc.array(fc.nat(), { minLength: 40, maxLength: 40 }) }),
     ),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(pairs, ({ tree, seed }) => {
       const goal = renderGoal(tree);
       expect(renderGoal(reordered(tree, seed))).toBe(goal);

@@ -1,5 +1,5 @@
 /** The content writer and reader against the general JSON writer and reader. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { writeContent } from "../../../codec/json/content-writer.ts";
 import { dataToJson } from "../../../codec/json/data-to-json.ts";
@@ -41,9 +41,9 @@ function expectSlowResult(source: DataTree, similar?: DataTree): DataTree | unde
   return isExact ? tree : undefined;
 }
 
-test.each(["xml", "json"] as const)("text and tree are those of the general codec, with %s anydata", (opaque) => {
+test.each(["xml", "json"] as const)("text and tree are those of the general codec, with %s anydata", async (opaque) => {
   const trees: DataTree[] = [];
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryData({ origins: ["set", "default", "unknown"], opaque }), (source) => {
       const tree = expectSlowResult(source);
       if (tree === undefined) return;
@@ -56,8 +56,8 @@ test.each(["xml", "json"] as const)("text and tree are those of the general code
   expect(trees.length).toBeGreaterThan(20);
 });
 
-test("a similar tree does not change what is read", () => {
-  fc.assert(
+test("a similar tree does not change what is read", async () => {
+  await fc.assert(
     fc.property(pair(["set", "unknown"]), ([one, two]) => void expectSlowResult(two, packed(one))),
     { numRuns: runCount(60, 2000), seed: testSeed() },
   );

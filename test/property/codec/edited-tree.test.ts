@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { editedTree, itemsOf, treeFromItems } from "../../../codec/items.ts";
 import { writeContent } from "../../../codec/json/content-writer.ts";
@@ -26,9 +26,9 @@ function expectAsWhole(schema, from, to): boolean {
   return true;
 }
 
-test("an edited tree is that of the edited items, and is refused if they are", () => {
+test("an edited tree is that of the edited items, and is refused if they are", async () => {
   const outcomes = new Set();
-  fc.assert(
+  await fc.assert(
     fc.property(pair(["set"]), ([one, two]) => {
       const items = itemsOf(packed(one));
       expect(expectAsWhole(one.schema, items, itemsOf(packed(two)))).toBe(true);

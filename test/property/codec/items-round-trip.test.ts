@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { removeAt, setItem, setNode } from "../../support/edit-tree.ts";
 import { itemsOf, treeFromItems } from "../../../codec/items.ts";
@@ -12,8 +12,8 @@ import { runCount } from "../../support/seed.ts";
 
 const anyData = arbitraryData({ origins: ["set", "default", "unknown"], opaque: "xml" });
 
-it("builds from items the tree they came from, in whatever order they stand", () => {
-  fc.assert(
+it("builds from items the tree they came from, in whatever order they stand", async () => {
+  await fc.assert(
     fc.property(anyData, fc.boolean(), (tree, reverse) => {
       const items = itemsOf(tree);
       const again = valueOf(treeFromItems(tree.schema, reverse ? items.reverse() : items));
@@ -23,8 +23,8 @@ it("builds from items the tree they came from, in whatever order they stand", ()
   );
 });
 
-it("gives every item a path of its own that the schema knows", () => {
-  fc.assert(
+it("gives every item a path of its own that the schema knows", async () => {
+  await fc.assert(
     fc.property(anyData, (tree) => {
       const items = itemsOf(tree);
       expect(new Set(items.map((item) => item.path)).size).toBe(items.length);
@@ -37,8 +37,8 @@ it("gives every item a path of its own that the schema knows", () => {
   );
 });
 
-it("rebuilds a tree node by node with single edits", () => {
-  fc.assert(
+it("rebuilds a tree node by node with single edits", async () => {
+  await fc.assert(
     fc.property(arbitraryData({ origins: ["set", "default"], opaque: "xml" }), (tree) => {
       let built = { schema: tree.schema, roots: new Map() } as typeof tree;
       for (const { path, node } of walkTree(tree)) {
@@ -56,8 +56,8 @@ it("rebuilds a tree node by node with single edits", () => {
   );
 });
 
-it("removes a node with all below it and keeps everything else as it was", () => {
-  fc.assert(
+it("removes a node with all below it and keeps everything else as it was", async () => {
+  await fc.assert(
     fc.property(anyData, fc.nat(), (tree, pick) => {
       const nodes = [...walkTree(tree)];
       const chosen = nodes[pick % Math.max(nodes.length, 1)];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { encodeMessage, FrameDecoder, type Framing } from "../../../codec/netconf/framing.ts";
 
@@ -36,8 +36,8 @@ function received(stream: Uint8Array, framing: Framing, sizes: readonly number[]
 
 const sizes = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 6 });
 
-it("chunked: any messages in any chunks over any reads come out the same", () => {
-  fc.assert(
+it("chunked: any messages in any chunks over any reads come out the same", async () => {
+  await fc.assert(
     fc.property(
       fc.array(payloads, { minLength: 1, maxLength: 4 }),
       fc.integer({ min: 1, max: 7 }),
@@ -51,8 +51,8 @@ it("chunked: any messages in any chunks over any reads come out the same", () =>
   );
 });
 
-it("end-of-message: what the encoder accepts comes out the same; it refuses exactly what shows the marker early", () => {
-  fc.assert(
+it("end-of-message: what the encoder accepts comes out the same; it refuses exactly what shows the marker early", async () => {
+  await fc.assert(
     fc.property(fc.array(payloads, { minLength: 1, maxLength: 4 }), sizes, (list, reads) => {
       const accepted = list.filter((payload) => {
         const showsEarly = `${payload}]]>]]>`.indexOf("]]>]]>") < payload.length;
@@ -67,10 +67,10 @@ it("end-of-message: what the encoder accepts comes out the same; it refuses exac
   );
 });
 
-it("arbitrary octets never crash the decoder and a failure is final", () => {
+it("arbitrary octets never crash the decoder and a failure is final", async () => {
   const framings = fc.constantFrom<Framing>("chunked", "end-of-message");
   const octets = fc.array(fc.constantFrom(0x0a, 0x23, 0x30, 0x31, 0x39, 0x5d, 0x3e, 0x41), { maxLength: 40 });
-  fc.assert(
+  await fc.assert(
     fc.property(framings, octets, (framing, list) => {
       const decoder = new FrameDecoder({ maxMessageBytes: 20 });
       if (framing === "chunked") {

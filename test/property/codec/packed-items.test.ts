@@ -1,5 +1,5 @@
 /** Packed nodes answer as a sorted `Map` does. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { byKey } from "../../../model/compare-text.ts";
 import type { Item } from "../../../model/item.ts";
@@ -54,7 +54,7 @@ function entries(count: number): Map<string, DesiredItem> {
   return new Map(paths.map((each) => [each, { item: { kind: "entry", path: each, keyTypes: ["string"] }, ...rest }]));
 }
 
-test("after any changes, packed nodes and their earlier versions equal a sorted map", () => {
+test("after any changes, packed nodes and their earlier versions equal a sorted map", async () => {
   const property = fc.property(fc.array(changes, { maxLength: 3 }), fc.array(path), (rounds, asked) => {
     const plain = entries(MIN_PACKED_NODES);
     let packed = compactItems(plain);
@@ -79,7 +79,7 @@ test("after any changes, packed nodes and their earlier versions equal a sorted 
       expect(answers(version.packed)).toEqual(answers(version.expected));
     }
   });
-  fc.assert(property, { seed: testSeed(), numRuns: runCount(8, 300) });
+  await fc.assert(property, { seed: testSeed(), numRuns: runCount(8, 300) });
 }, 120_000);
 
 test("whole blocks and all nodes can be deleted", () => {
@@ -104,7 +104,7 @@ async function fromColumns(nodes: ReadonlyMap<string, DesiredItem | undefined>) 
 }
 
 test("the nodes of a baseline, and their changes, equal a sorted map", async () => {
-  const property = fc.asyncProperty(changes, changes, async (stored, later) => {
+  const property = fc.property(changes, changes, async (stored, later) => {
     const plain = entries(2 * MIN_PACKED_NODES);
     const deletedRun = [...plain.keys()]
       .sort()

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { type GnmiPath, formatGnmiPath, parseGnmiPath } from "../../../codec/path/gnmi-path-text.ts";
 import { readGnmiPath, writeGnmiPath } from "../../../codec/path/gnmi-path.ts";
@@ -142,9 +142,9 @@ function isInexpressible(form: PathForm, path: InstancePath): boolean {
   }
 }
 
-it.each(PATH_FORMS)("%s: reads the path that it wrote, and refuses only what it has no words for", (form) => {
+it.each(PATH_FORMS)("%s: reads the path that it wrote, and refuses only what it has no words for", async (form) => {
   let written = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(anySample, ({ schema, path }) => {
       const text = formatPath(schema, form, path);
       if (isInexpressible(form, path)) {
@@ -159,9 +159,9 @@ it.each(PATH_FORMS)("%s: reads the path that it wrote, and refuses only what it 
   expect(written).toBeGreaterThan(runCount(50, 200));
 });
 
-it("goes through all forms, one after another, and is the same path", () => {
+it("goes through all forms, one after another, and is the same path", async () => {
   let through = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(anySample, ({ schema, path }) => {
       if (PATH_FORMS.some((form) => isInexpressible(form, path))) return;
       through += 1;
@@ -174,8 +174,8 @@ it("goes through all forms, one after another, and is the same path", () => {
   expect(through).toBeGreaterThan(runCount(25, 100));
 });
 
-it("spells two paths alike only where they are the same", () => {
-  fc.assert(
+it("spells two paths alike only where they are the same", async () => {
+  await fc.assert(
     fc.property(hostileSample, hostileSample, (a, b) => {
       for (const form of PATH_FORMS) {
         const [one, other] = [formatPath(pathSchema, form, a.path), formatPath(pathSchema, form, b.path)];
@@ -187,8 +187,8 @@ it("spells two paths alike only where they are the same", () => {
   );
 });
 
-it("writes instance-identifiers by module names that read back (RFC 7951 section 6.11)", () => {
-  fc.assert(
+it("writes instance-identifiers by module names that read back (RFC 7951 section 6.11)", async () => {
+  await fc.assert(
     fc.property(anySample, ({ schema, path }) => {
       const text = formatInstanceIdentifier(schema, path, { kind: "modules" });
       if (text.kind === "error") expect(isInexpressible("xpath", path)).toBe(true);
@@ -198,8 +198,8 @@ it("writes instance-identifiers by module names that read back (RFC 7951 section
   );
 });
 
-it("writes gNMI paths in every spelling of names and identities that read back", () => {
-  fc.assert(
+it("writes gNMI paths in every spelling of names and identities that read back", async () => {
+  await fc.assert(
     fc.property(
       anySample,
       fc.constantFrom("shortest", "rfc7951"),
@@ -215,7 +215,7 @@ it("writes gNMI paths in every spelling of names and identities that read back",
   );
 });
 
-it("case 34: the text of any structured gNMI path reads back", () => {
+it("case 34: the text of any structured gNMI path reads back", async () => {
   const name = fc.string({ minLength: 1, unit: "grapheme" }).filter((text) => !/[/[\]\\=:]/.test(text));
   const elem = fc.record({
     name,
@@ -225,7 +225,7 @@ it("case 34: the text of any structured gNMI path reads back", () => {
     origin: fc.constantFrom("", "openconfig", "rfc7951"),
     elem: fc.array(elem, { maxLength: 4 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(paths, ({ origin, elem: elements }) => {
       const path: GnmiPath = {
         origin,
@@ -239,7 +239,7 @@ it("case 34: the text of any structured gNMI path reads back", () => {
   );
 });
 
-it("answers any text with a path or with one error that has its place, and never a wider path", () => {
+it("answers any text with a path or with one error that has its place, and never a wider path", async () => {
   const texts = fc.oneof(
     fc.string({ unit: "binary", maxLength: 40 }),
     fc
@@ -269,7 +269,7 @@ it("answers any text with a path or with one error that has its place, and never
       )
       .map((parts) => parts.join("")),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(texts, fc.constantFrom(...PATH_FORMS), (text, form) => {
       const read = parsePath(pathSchema, form, text);
       if (read.kind === "error") {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { joinPath } from "../../../client/cli/path-arguments.ts";
 import { formatPath } from "../../../codec/path/path-codec.ts";
@@ -56,8 +56,8 @@ const paths = fc.tuple(key, key, key).chain(([name, to, via]) => {
     .map((below): InstancePath => [node("ports"), entry("port", { name }), ...below]);
 });
 
-test("case 374: a printed path is read back, or refused if two nodes print alike", () => {
-  fc.assert(
+test("case 374: a printed path is read back, or refused if two nodes print alike", async () => {
+  await fc.assert(
     fc.property(paths, (path) => {
       const full = formatInstancePath(path);
       for (const form of ["instance", "xpath", "restconf"] as const) {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { formatXml } from "../../../codec/xml/format-xml.ts";
 import { parseXml } from "../../../codec/xml/read-xml.ts";
@@ -63,8 +63,8 @@ function meaning(node: XmlElement): unknown {
   return { name: `{${node.namespace}}${node.name}`, own, children };
 }
 
-it("parse after format gives the same names, attributes and text", () => {
-  fc.assert(
+it("parse after format gives the same names, attributes and text", async () => {
+  await fc.assert(
     fc.property(element, (tree) => {
       const text = formatXml(tree);
       expect(text.kind).toBe("ok");
@@ -78,8 +78,8 @@ it("parse after format gives the same names, attributes and text", () => {
   );
 });
 
-it("format after parse is stable, so a prefix in a value means the same for ever", () => {
-  fc.assert(
+it("format after parse is stable, so a prefix in a value means the same for ever", async () => {
+  await fc.assert(
     fc.property(element, (tree) => {
       const first = formatXml(tree);
       const again = first.kind === "ok" ? parseXml(first.value) : first;

@@ -1,7 +1,7 @@
 /** Equal desired state gives equal bytes, however it came together; and every goal has the published form. */
 import { readFileSync } from "node:fs";
 import { Ajv2020 } from "ajv/dist/2020.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { dataFromJsonText } from "../../../codec/json/data-from-json.ts";
 import { dataToJson } from "../../../codec/json/data-to-json.ts";
@@ -50,9 +50,9 @@ function randomOf(seed: number): () => number {
 }
 
 describe("a goal file", () => {
-  it("has the same bytes from XML, from JSON, from items, in any order of any of them", () => {
+  it("has the same bytes from XML, from JSON, from items, in any order of any of them", async () => {
     let fromXml = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryData({ origins: ["set"], opaque: "none" }), fc.integer(), (tree, seed) => {
         const goal = renderGoal(tree);
         const other: DataTree = { ...tree, roots: shuffled(tree.roots, randomOf(seed)) };
@@ -74,8 +74,8 @@ describe("a goal file", () => {
     expect(fromXml).toBeGreaterThan(numRuns * 0.9);
   });
 
-  it("reads back to the same bytes", () => {
-    fc.assert(
+  it("reads back to the same bytes", async () => {
+    await fc.assert(
       fc.property(arbitraryData({ origins: ["set", "unknown", "default"], opaque: "xml" }), (tree) => {
         const goal = renderGoal(tree);
         expect(renderGoal(valueOf(parseGoal(tree.schema, goal)))).toBe(goal);
@@ -90,8 +90,8 @@ describe("the published schema of goal files", () => {
   const published = JSON.parse(readFileSync(file, "utf8")) as object;
   const validate = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(published);
 
-  it("accepts every goal", () => {
-    fc.assert(
+  it("accepts every goal", async () => {
+    await fc.assert(
       fc.property(arbitraryData({ origins: ["set"], opaque: "xml" }), (tree) => {
         const goal = JSON.parse(renderGoal(tree)) as object;
         expect([validate(goal), validate.errors]).toEqual([true, null]);

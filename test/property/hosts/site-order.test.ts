@@ -1,5 +1,5 @@
 /** The order in which a site model says things changes neither the bytes of a goal nor the verdict. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { compileSite } from "../../../hosts/compile-site.ts";
 import { HOST_KEY, type Site, requestOf, smallSite } from "../../support/site-lab.ts";
@@ -62,10 +62,10 @@ function verdict(site: Site): string | readonly string[] {
   return compiled.kind === "ok" ? compiled.value.text : compiled.diagnostics.map(({ code }) => code).sort();
 }
 
-it("whatever is said first", () => {
+it("whatever is said first", async () => {
   const seen = { goals: 0, refusals: 0 };
-  fc.assert(
-    fc.property(sites, fc.infiniteStream(fc.nat()), (site, numbers) => {
+  await fc.assert(
+    fc.property(sites, fc.iterator(fc.nat(), { minLength: Infinity }), (site, numbers) => {
       const mixed = shuffled(site, () => Number(numbers.next().value)) as Site;
       const expected = verdict(site);
       seen[typeof expected === "string" ? "goals" : "refusals"] += 1;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseValue } from "../../../model/values/canonical-value.ts";
 import type { TypeSchema } from "../../../model/schema.ts";
@@ -179,8 +179,8 @@ describe("spellings of one value", () => {
     ["IPv6 addresses", ipv6],
     ["IPv4 prefixes", ipv4Prefix],
     ["instance-identifiers", instance],
-  ])("of %s become its canonical form, which stays", (_name, spelled) => {
-    fc.assert(
+  ])("of %s become its canonical form, which stays", async (_name, spelled) => {
+    await fc.assert(
       fc.property(spelled, ({ type, lexical, canonical }) => {
         expect(read(type, lexical)?.text).toBe(canonical);
         expect(read(type, canonical)?.text).toBe(canonical);
@@ -259,9 +259,9 @@ const anyPair = fc.oneof(
 );
 
 describe("whatever the text", () => {
-  it("what is accepted is canonical: it reads as itself, as its own type and as the first that accepts it", () => {
+  it("what is accepted is canonical: it reads as itself, as its own type and as the first that accepts it", async () => {
     const accepted = new Map<string, number>();
-    fc.assert(
+    await fc.assert(
       fc.property(anyPair, ([type, lexical]) => {
         const value = read(type, lexical);
         if (value === undefined) return;
@@ -275,8 +275,8 @@ describe("whatever the text", () => {
     for (const count of accepted.values()) expect(count).toBeGreaterThan(20);
   });
 
-  it("what is refused is refused with a reason that does not show it where it may be a secret", () => {
-    fc.assert(
+  it("what is refused is refused with a reason that does not show it where it may be a secret", async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(
           types.string({ patterns: ["never"] }),
@@ -313,8 +313,8 @@ const sealed: fc.Arbitrary<Value> = fc
 const anyValue: fc.Arbitrary<Value> = fc.oneof({ weight: 5, arbitrary: plain }, { weight: 1, arbitrary: sealed });
 
 describe("the order of values", () => {
-  it("is total: antisymmetric, transitive, and equal for equal values only", () => {
-    fc.assert(
+  it("is total: antisymmetric, transitive, and equal for equal values only", async () => {
+    await fc.assert(
       fc.property(anyValue, anyValue, anyValue, (a, b, c) => {
         expect(Math.sign(compareValues(a, b)) + Math.sign(compareValues(b, a))).toBe(0);
         expect(compareValues(a, b) === 0).toBe(valuesEqual(a, b));
@@ -324,15 +324,15 @@ describe("the order of values", () => {
     );
   });
 
-  it("is that of numbers", () => {
+  it("is that of numbers", async () => {
     for (const type of ["int64", "uint64"] as const)
-      fc.assert(
+      await fc.assert(
         fc.property(TEXTS[type]!, TEXTS[type]!, (a, b) => {
           const expected = BigInt(a) < BigInt(b) ? -1 : BigInt(a) > BigInt(b) ? 1 : 0;
           expect(Math.sign(compareValues(plainValue(type, a), plainValue(type, b)))).toBe(expected);
         }),
       );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: -9999, max: 9999 }), fc.integer({ min: -9999, max: 9999 }), (a, b) => {
         const value = (number: number): PlainValue =>
           plainValue("decimal64", (number / 100).toFixed(2).replace(/0$/, ""));

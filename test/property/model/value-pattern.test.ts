@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { compile } from "xspattern";
 import { checkXsdPattern, patternMatcher } from "../../../model/patterns/xsd-pattern.ts";
@@ -126,9 +126,9 @@ const timeout = 60_000;
 
 it(
   "agrees with another implementation on what is a pattern and what it matches",
-  () => {
+  async () => {
     const seen = { patterns: 0, matches: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(anyPattern, fc.array(anyText, { minLength: 5, maxLength: 5 }), (source, texts) => {
         const oracle = oracleFor(source);
         const matcher = patternMatcher(source);
@@ -151,9 +151,9 @@ it(
 
 it(
   "matches what a pattern was made from, and else what another implementation matches",
-  () => {
+  async () => {
     const seen = { refused: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(
         sample.chain((each) =>
           fc.tuple(fc.constant(each), fc.array(spoilt(each.text), { minLength: 3, maxLength: 3 })),

@@ -2,7 +2,7 @@
  * XPath 1.0 against a peer that walks a DOM (the npm package `xpath`): same data, same expression, same result. Each
  * expression is compiled once and asked of several nodes, so that what it keeps for one is seen to be right for another.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import type { SchemaExpression } from "../../../model/schema.ts";
 import { compileXPath } from "../../../model/xpath/compile-xpath.ts";
@@ -70,11 +70,11 @@ function labelled(seed: number): Labelled {
   return { world, contexts: [...bySchema.values()], labelOf };
 }
 
-it("gives what the peer gives, for random data and expressions", () => {
+it("gives what the peer gives, for random data and expressions", async () => {
   // One document sees many expressions, as it does in a validation, so what it keeps for one must not disturb another.
-  const worlds = fc.sample(fc.integer(), 40).map(labelled);
+  const worlds = (await fc.sample(fc.integer(), 40)).map(labelled);
   let telling = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...worlds), fc.nat(), arbitraryExpression, (each, pick, text) => {
       const { world, contexts, labelOf } = each;
       const nodes = contexts[pick % contexts.length]!;

@@ -4,7 +4,7 @@
  * tree is compared as well.
  */
 import { createRequire } from "node:module";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type DataSchemaNode, type Schema, isParentSchema } from "../../../model/schema.ts";
 import { type DataNode, type DataTree, childrenOf } from "../../../model/tree.ts";
 import { plainValue } from "../../../model/value.ts";

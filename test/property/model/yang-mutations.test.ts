@@ -1,5 +1,5 @@
 /** The compiler ends with a result, never with an exception, whatever became of a valid module's text. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { formatDiagnostic } from "../../../model/diagnostic.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
@@ -114,8 +114,8 @@ it("accepts the modules that are mutated here", () => {
   expect(compileAll(library, main)).toBe("ok");
 });
 
-it("never throws on texts with pieces cut out and put in", () => {
-  fc.assert(
+it("never throws on texts with pieces cut out and put in", async () => {
+  await fc.assert(
     fc.property(
       fc.array(mutation, { maxLength: 2 }),
       fc.array(mutation, { minLength: 1, maxLength: 4 }),
@@ -127,9 +127,9 @@ it("never throws on texts with pieces cut out and put in", () => {
   );
 });
 
-it("never throws on texts whose words changed places, most of which are still statements", () => {
+it("never throws on texts whose words changed places, most of which are still statements", async () => {
   const outcomes = { ok: 0, error: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(exchange, { maxLength: 2 }),
       fc.array(exchange, { minLength: 1, maxLength: 3 }),

@@ -1,5 +1,5 @@
 /** However an argument is quoted, joined and indented: each of its characters is found where it stands in the text. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { type YangStatement, parseYangModule } from "../../../model/yang/compile-yang.ts";
 import { locateInArgument } from "../../../model/yang/syntax/locate-argument.ts";
@@ -39,8 +39,8 @@ function find(statement: YangStatement): YangStatement {
   return found;
 }
 
-it("finds every character of an argument", () => {
-  fc.assert(
+it("finds every character of an argument", async () => {
+  await fc.assert(
     fc.property(fc.boolean(), before, before, argument, (marked, first, second, quoted) => {
       const mark = marked ? "\uFEFF" : "";
       const text = `${mark}module m { yang-version 1.1; namespace urn:m; prefix m;${first}description ${second}${quoted}; }`;

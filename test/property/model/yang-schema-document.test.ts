@@ -1,5 +1,5 @@
 /** A schema read from its document cannot be told from the compiled one: by what it says, and by what it does to data. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { dataFromJson } from "../../../codec/json/data-from-json.ts";
 import { dataToJson } from "../../../codec/json/data-to-json.ts";
@@ -8,8 +8,8 @@ import { arbitraryData, arbitrarySchema } from "../../support/arbitrary-data.ts"
 import { plainSchema } from "../../support/plain-schema.ts";
 import { valueOf } from "../../support/results.ts";
 
-it("says the same, and gives the same document", () => {
-  fc.assert(
+it("says the same, and gives the same document", async () => {
+  await fc.assert(
     fc.property(arbitrarySchema, (schema) => {
       const document = schemaToDocument(schema);
       const again = valueOf(schemaFromDocument(document));
@@ -20,8 +20,8 @@ it("says the same, and gives the same document", () => {
   );
 });
 
-it("reads and writes the same data", () => {
-  fc.assert(
+it("reads and writes the same data", async () => {
+  await fc.assert(
     fc.property(arbitraryData({ origins: ["set"], opaque: "none", nodes: "all" }), (tree) => {
       const schema = valueOf(schemaFromDocument(schemaToDocument(tree.schema)));
       const json = valueOf(dataToJson(tree));
@@ -34,9 +34,9 @@ it("reads and writes the same data", () => {
   );
 });
 
-it("is refused, and nothing thrown, however it was damaged", () => {
+it("is refused, and nothing thrown, however it was damaged", async () => {
   const cut = fc.record({ at: fc.double({ min: 0, max: 1, noNaN: true }), remove: fc.nat(50), insert: fc.string() });
-  fc.assert(
+  await fc.assert(
     fc.property(arbitrarySchema, cut, (schema, { at, remove, insert }) => {
       const text = schemaToDocument(schema);
       const start = Math.floor(at * text.length);

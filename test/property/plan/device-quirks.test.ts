@@ -1,5 +1,5 @@
 /** Whatever a plan brings to a device with a mind of its own: it is verified, and the next plan is empty. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { itemsOf } from "../../../codec/items.ts";
 import { applyOperations } from "../../../plan/compare/apply-operations.ts";
@@ -96,9 +96,9 @@ function readingsOf(goal: Content, before: Content): readonly SecretReading[] {
   });
 }
 
-test("written, read back, verified, and nothing left to do; an import changes nothing that was desired", () => {
+test("written, read back, verified, and nothing left to do; an import changes nothing that was desired", async () => {
   let planned = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(content, content, (goal, before) => {
       const [wanted, observed, shown] = [box(goal), box(before), box(shownBy(goal, before))];
       const options = { defaultsMode: "explicit" } as const;

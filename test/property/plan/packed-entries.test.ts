@@ -1,5 +1,5 @@
 /** Each walk that skips packed entries, against the same walk of a tree without any. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { itemsOf } from "../../../codec/items.ts";
 import { parseGoal } from "../../../codec/device-goal.ts";
@@ -53,8 +53,8 @@ function walks(one, two, pick: number) {
   ];
 }
 
-test("comparing, redacting, scoping and searching give the same results", () => {
-  fc.assert(
+test("comparing, redacting, scoping and searching give the same results", async () => {
+  await fc.assert(
     fc.property(pair(["set", "unknown"]), fc.nat(), (trees, pick) => {
       const [one, two] = trees.map((each) => packed(each));
       expect(walks(one, two, pick)).toEqual(walks(unpacked(one), unpacked(two), pick));

@@ -1,5 +1,5 @@
 /** The laws that a reviewer relies on: what a plan says is exactly what makes the device as desired, in every form of it. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { dataFromXml } from "../../../codec/xml/data-from-xml.ts";
 import { dataToXml } from "../../../codec/xml/data-to-xml.ts";
@@ -23,8 +23,8 @@ const numRuns = Number(process.env["PLAN_RUNS"] ?? runCount(100, 300));
 const pin: CompareOptions = { defaultsMode: "explicit", explicitness: "pin" };
 
 describe("plan forms", () => {
-  it("ordering keeps the outcome and does not depend on the order of reading", () => {
-    fc.assert(
+  it("ordering keeps the outcome and does not depend on the order of reading", async () => {
+    await fc.assert(
       fc.property(pair(["set"]), ([desired, observed]) => {
         const ordered = orderOperations(desired.schema, compare(desired, observed, pin).operations);
         expect(outlineOf(applyOperations(observed, ordered.operations))).toEqual(outlineOf(desired));
@@ -40,8 +40,8 @@ describe("plan forms", () => {
     );
   });
 
-  it("operations survive their documents", () => {
-    fc.assert(
+  it("operations survive their documents", async () => {
+    await fc.assert(
       fc.property(pair(["set"]), ([desired, observed]) => {
         const { operations } = compare(desired, observed, pin);
         const documents = JSON.parse(JSON.stringify(operations.map(operationToDocument))) as ReturnType<
@@ -55,9 +55,9 @@ describe("plan forms", () => {
     );
   });
 
-  it("a server that follows the RFCs makes the desired tree of the edit-config", () => {
+  it("a server that follows the RFCs makes the desired tree of the edit-config", async () => {
     let rendered = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(pair(["set"]), ([desired, observed]) => {
         // Prefixes can make the text of an instance-identifier one of another member of its union: XML cannot carry it.
         fc.pre(survivesXml(desired) && survivesXml(observed));

@@ -2,7 +2,7 @@
  * The laws of a plan that looks at some paths only, on random networks that share most of their names: it does what was
  * asked, nothing that no finding names, and leaves nothing broken that was whole on both sides.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type InstancePath, formatInstancePath, isAtOrBelow, listPath } from "../../../model/path.ts";
 import { type DataTree, isUserOrdered, walkTree } from "../../../model/tree.ts";
@@ -94,8 +94,8 @@ function narrowed({ from, to, paths }: Wish): Narrowed {
   return narrow({ from, to, differences: compare(to, from, explicit).operations, paths, softReferences });
 }
 
-function holds(law: (wish: Wish, result: Narrowed) => void): void {
-  fc.assert(
+async function holds(law: (wish: Wish, result: Narrowed) => void): Promise<void> {
+  await fc.assert(
     fc.property(wish, (each) => {
       law(each, narrowed(each));
     }),
@@ -104,17 +104,17 @@ function holds(law: (wish: Wish, result: Narrowed) => void): void {
 }
 
 describe("a change narrowed to paths", () => {
-  it("makes these paths what they are wished to be", () => {
-    holds(({ to, paths }, { tree }) => {
+  it("makes these paths what they are wished to be", async () => {
+    await holds(({ to, paths }, { tree }) => {
       const asked = paths.map(formatInstancePath);
       const left = compare(to, tree, explicit).operations.map(operationPath);
       expect(left.filter((path) => asked.some((each) => isAtOrBelow(path, each)))).toEqual([]);
     });
   });
 
-  it("touches nothing that was neither asked for nor named by a finding", () => {
+  it("touches nothing that was neither asked for nor named by a finding", async () => {
     let alone = 0;
-    holds(({ from, paths }, { tree, findings }) => {
+    await holds(({ from, paths }, { tree, findings }) => {
       const asked = paths.map(formatInstancePath);
       const named = findings.flatMap((finding) => (finding.kind === "taken-along" ? [finding.path] : []));
       const { operations } = compare(tree, from, explicit);
@@ -130,9 +130,9 @@ describe("a change narrowed to paths", () => {
     expect(alone).toBeGreaterThan(numRuns / 20);
   });
 
-  it("breaks no rule of the modules that either side keeps, soft references included", () => {
+  it("breaks no rule of the modules that either side keeps, soft references included", async () => {
     let along = 0;
-    holds(({ from, to }, { tree, findings }) => {
+    await holds(({ from, to }, { tree, findings }) => {
       const broken = (side: DataTree): readonly string[] => [
         ...validateTree(side).map(({ code, path }) => `${code} ${path}`),
         ...danglingSoftly(side),
@@ -144,12 +144,12 @@ describe("a change narrowed to paths", () => {
     expect(along).toBeGreaterThan(numRuns / 50);
   });
 
-  it("is the other side where no path limits it, on hostile configurations too", () => {
+  it("is the other side where no path limits it, on hostile configurations too", async () => {
     const options = { origins: ["set"], opaque: "xml" } as const;
     const pair = arbitrarySchema.chain((schema) =>
       fc.tuple(arbitraryTree(schema, options), arbitraryTree(schema, options)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(pair, fc.tuple(network, network)), ([from, to]) => {
         const pin = { defaultsMode: "explicit", explicitness: "pin" } as const;
         const { tree, findings } = narrow({
@@ -163,14 +163,14 @@ describe("a change narrowed to paths", () => {
     );
   });
 
-  it("is done when it is done", () => {
-    holds((each, { tree }) => {
+  it("is done when it is done", async () => {
+    await holds((each, { tree }) => {
       expect(outlineOf(narrowed({ ...each, from: tree }).tree)).toEqual(outlineOf(tree));
     });
   });
 
-  it("does not depend on the order of reading", () => {
-    holds(({ from, to, paths }, { tree, findings }) => {
+  it("does not depend on the order of reading", async () => {
+    await holds(({ from, to, paths }, { tree, findings }) => {
       const again = narrowed({ from: reread(from), to: reread(to), paths: [...paths].reverse() });
       expect(outlineOf(again.tree)).toEqual(outlineOf(tree));
       expect(again.findings).toEqual(findings);

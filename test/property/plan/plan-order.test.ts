@@ -1,5 +1,5 @@
 /** Operations carried out one by one, as on devices without an atomic edit: no reference leads nowhere meanwhile, no node comes too early. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { isWithin } from "../../../model/path.ts";
 import { findNode } from "../../../model/tree.ts";
@@ -36,10 +36,10 @@ function edits({ operations, findings }: OrderedOperations): readonly (readonly 
   return groups;
 }
 
-it("case 69: every edit leaves all references leading somewhere, and few need to hold more than one operation", () => {
+it("case 69: every edit leaves all references leading somewhere, and few need to hold more than one operation", async () => {
   let alone = 0;
   let together = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryReferenceNet, arbitraryReferenceNet, (desired, observed) => {
       const { operations } = compare(desired, observed, { defaultsMode: "explicit" });
       const ordered = orderOperations(referenceSchema, operations, { observed });
@@ -57,9 +57,9 @@ it("case 69: every edit leaves all references leading somewhere, and few need to
   expect(together).toBeLessThan(alone / 10);
 });
 
-it("a device takes every node that has a when, and deletes none before its operation comes", () => {
+it("a device takes every node that has a when, and deletes none before its operation comes", async () => {
   let waited = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(conditionalContent, contentInUse, (wanted, shown) => {
       const [desired, observed] = [conditionalNet(wanted), conditionalNet(shown)];
       const { operations } = compare(desired, observed, { defaultsMode: "explicit" });

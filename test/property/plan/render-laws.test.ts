@@ -1,5 +1,5 @@
 /** A plan makes the same configuration in every protocol. Who carries it out here shares no code with who wrote it. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { DataTree } from "../../../model/tree.ts";
 import { pair } from "../../support/arbitrary-pair.ts";
@@ -36,9 +36,9 @@ const WORDS = [
   "whole list",
 ];
 
-function check(pairs: fc.Arbitrary<readonly [DataTree, DataTree]>): Tally {
+async function check(pairs: fc.Arbitrary<readonly [DataTree, DataTree]>): Promise<Tally> {
   const tally = new Tally();
-  fc.assert(
+  await fc.assert(
     fc.property(pairs, ([desired, observed]) => {
       const carriedOut = carryOut(desired, observed);
       fc.pre(carriedOut !== undefined);
@@ -52,13 +52,13 @@ function check(pairs: fc.Arbitrary<readonly [DataTree, DataTree]>): Tally {
 }
 
 describe("a YANG Patch and a gNMI Set make the desired configuration", () => {
-  it("of any schema", () => {
-    expect(check(pair(["set"], "json")).rare(WORDS, 1)).toEqual([]);
+  it("of any schema", async () => {
+    expect((await check(pair(["set"], "json"))).rare(WORDS, 1)).toEqual([]);
   });
 
-  it("of one where the user's order is everywhere", () => {
+  it("of one where the user's order is everywhere", async () => {
     const tree = siteData().map((data) => plainTree(siteSchema, data));
     const words = WORDS.filter((word) => word !== "patch replace");
-    expect(check(fc.tuple(tree, tree)).rare(words, numRuns / 20)).toEqual([]);
+    expect((await check(fc.tuple(tree, tree))).rare(words, numRuns / 20)).toEqual([]);
   });
 });

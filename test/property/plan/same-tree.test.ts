@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { contentText } from "../../../graph/documents/content-trees.ts";
 import { type Children, type DataNode, type DataTree, hasChildren, isUserOrdered } from "../../../model/tree.ts";
@@ -47,8 +47,8 @@ function* changed(children: Children): Generator<Children> {
   }
 }
 
-it("accepts a reordered copy, which has the same content and needs no operation", () => {
-  fc.assert(
+it("accepts a reordered copy, which has the same content and needs no operation", async () => {
+  await fc.assert(
     fc.property(trees, (tree) => {
       const copy: DataTree = { schema: tree.schema, roots: reordered(tree.roots) };
       expect(isSameTree(copy, tree)).toBe(true);
@@ -60,8 +60,8 @@ it("accepts a reordered copy, which has the same content and needs no operation"
   );
 });
 
-it("refuses every single difference", () => {
-  fc.assert(
+it("refuses every single difference", async () => {
+  await fc.assert(
     fc.property(trees, (tree) => {
       for (const roots of changed(tree.roots)) {
         const other: DataTree = { schema: tree.schema, roots };

@@ -1,6 +1,6 @@
 /** Equal nodes may be one object. Results are the same on fully shared and on unshared trees. */
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { itemsOf } from "../../../codec/items.ts";
 import { writeContent } from "../../../codec/json/content-writer.ts";
@@ -25,10 +25,10 @@ import { valueOf } from "../../support/results.ts";
 import { runCount, testSeed } from "../../support/seed.ts";
 import { fullyShared, unshared } from "../../support/shared-trees.ts";
 
-function expectIndependentOfSharing(trees, result): void {
+async function expectIndependentOfSharing(trees, result): Promise<void> {
   // A counterexample shows the data, not the whole schema.
   const tree = trees.map((each) => ({ ...each, [fc.toStringMethod]: () => writeContent(each).text }));
-  fc.assert(
+  await fc.assert(
     fc.property(tree, tree, (before, after) => {
       expect(result(...fullyShared(before, after))).toEqual(result(...unshared(before, after)));
     }),
@@ -51,7 +51,7 @@ test.for([
       ["router bgp 1", ...ofPeers("remote-as 2"), ...lines, [family, ...policies].join("\n  ")].join("\n "),
     );
   const config = fc.tuple(port(1), port(2), bgp).map((blocks) => read(blocks.join("\n")));
-  expectIndependentOfSharing(config, (before, after) => valueOf(plannedCommands(before, after)));
+  await expectIndependentOfSharing(config, (before, after) => valueOf(plannedCommands(before, after)));
 });
 
 test("the changed nodes behind an effect", async () => {
@@ -61,7 +61,7 @@ test("the changed nodes behind an effect", async () => {
   const config = fc
     .tuple(port("ethernet-1/1"), port("ethernet-1/2"))
     .map((ports) => jsonTree(schema, { "srl_nokia-interfaces:interface": ports }));
-  expectIndependentOfSharing(
+  await expectIndependentOfSharing(
     config,
     (before, after) => new ConfigChange(familyFor(schema), before, after).of("Interface").differences,
   );
@@ -88,30 +88,33 @@ describe("in a YANG configuration", () => {
   );
   const pathsOf = (items) => items.map(({ path }) => formatInstancePath(path));
 
-  test("findings", () => {
-    expectIndependentOfSharing(config, (before, after) => [validateTree(after), revalidate(after, before).findings]);
+  test("findings", async () => {
+    await expectIndependentOfSharing(config, (before, after) => [
+      validateTree(after),
+      revalidate(after, before).findings,
+    ]);
   });
 
-  test("operations, their order and their result", () => {
-    expectIndependentOfSharing(config, (observed, goal) => {
+  test("operations, their order and their result", async () => {
+    await expectIndependentOfSharing(config, (observed, goal) => {
       const compared = compare(goal, observed, { defaultsMode: "explicit" });
       const { operations } = orderOperations(schema, compared.operations, { observed, softReferences: [] });
       return [pathsOf(operations), itemsOf(applyOperations(observed, operations))];
     });
   });
 
-  test("encodings and encrypted secrets", () => {
+  test("encodings and encrypted secrets", async () => {
     const seal = ({ type }, path) => ({ kind: "sealed", type, keyId: "k", hmac: formatInstancePath(path) });
     const sealing = { isSecret: (node) => node.name === "token", seal };
-    expectIndependentOfSharing(config, (tree) => [
+    await expectIndependentOfSharing(config, (tree) => [
       writeContent(tree).text,
       configText(tree),
       itemsOf(sealSecrets(tree, sealing)),
     ]);
   });
 
-  test("the mentions of an object", () => {
+  test("the mentions of an object", async () => {
     const sought = { kind: "ACL", name: "a", definition: [nodePatternOf("/m:vrf[name='a']/acl[name='a']")] };
-    expectIndependentOfSharing(config, (tree) => pathsOf(findMentions(tree, [sought]).get(sought) ?? []));
+    await expectIndependentOfSharing(config, (tree) => pathsOf(findMentions(tree, [sought]).get(sought) ?? []));
   });
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Item } from "../../../model/item.ts";
 import type { DataSchemaNode } from "../../../model/schema.ts";
@@ -28,8 +28,8 @@ const items = fc.uniqueArray(item, { selector: ({ path }) => path, minLength: 1 
 const RUNS = { seed: testSeed("TENURE_HISTORY_SEED") };
 const EMPTY = { device: "d", name: "d", moduleSet: "", items: new Map(), links: [] };
 
-test("changes are redacted together as they are one by one", () => {
-  fc.assert(
+test("changes are redacted together as they are one by one", async () => {
+  await fc.assert(
     fc.property(items, fc.subarray(["id", "word", "tag"]), (changes, secrets) => {
       const isSecret = ({ name }: DataSchemaNode): boolean => secrets.includes(name);
       expect(redactChanges(changes, schema, isSecret)).toEqual(
@@ -40,9 +40,9 @@ test("changes are redacted together as they are one by one", () => {
   );
 });
 
-test("a first import writes what the draft of an empty device writes", () => {
+test("a first import writes what the draft of an empty device writes", async () => {
   const state = { revision: 1, devices: new Map([["d", EMPTY]]), services: new Map(), definitions: new Map() };
-  fc.assert(
+  await fc.assert(
     fc.property(items, (shown) => {
       const imported = (moduleSet: string | undefined) =>
         observeChange(state, new Map([["d", schema]]), [{ device: "d", items: shown, observation: "o", moduleSet }], {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { readSetText } from "../../../codec/set-text/read-set-text.ts";
 import { setSyntaxOf } from "../../../codec/set-text/syntax.ts";
@@ -41,7 +41,7 @@ function version(schema, lines) {
 test.for(["junos", "srlinux"])("a change counts the lines in which the whole texts differ: %s", async (family) => {
   const schema = await compileSet(ciSet(family));
   const lines = fc.shuffledSubarray([1, 2, 3].flatMap(LINES[family]), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(lines, lines, (oldLines, newLines) => {
       const before = version(schema, oldLines);
       const after = version(schema, newLines);

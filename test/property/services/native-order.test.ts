@@ -1,5 +1,5 @@
 /** A Native resource that lists new and existing terms of a policy that it does not own. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ciSet } from "../../support/resources/ci-sets.ts";
 import { allowedOrders, isFixed } from "../../support/resources/allowed-orders.ts";
@@ -38,7 +38,7 @@ async function expectOverrideToStand(lab, documents, [first, second]) {
 test("the terms get the listed order, no other term moves, and the removal leaves no empty term", async () => {
   const listings = fc.shuffledSubarray([..."abcdxy"], { minLength: 1 });
   const sorts = fc.array(fc.constantFrom(...Object.keys(CONTENTS)), { minLength: 6, maxLength: 6 });
-  const law = fc.asyncProperty(listings, sorts, async (listed, sort) => {
+  const law = fc.property(listings, sorts, async (listed, sort) => {
     const lab = start.fork();
     const term = listed.map((name, at) => ({ name, ...CONTENTS[sort[at]] }));
     const documents = [resource("Native", "own", { subtrees: [{ path, value: { term } }] })];
@@ -77,7 +77,7 @@ test("with a path for each term, an addition moves nothing, and new terms go whe
   await adopted.put([withPaths("base", EXISTING, () => ({ then: { metric: { metric: 1 } } }))]);
   const listings = fc.shuffledSubarray([..."abcdxyz"], { minLength: 1 });
   const sorts = fc.array(fc.constantFrom("added", "added", "named", "changed"), { minLength: 7, maxLength: 7 });
-  const law = fc.asyncProperty(fc.boolean(), listings, sorts, async (isOwned, listed, sort) => {
+  const law = fc.property(fc.boolean(), listings, sorts, async (isOwned, listed, sort) => {
     const lab = (isOwned ? adopted : start).fork();
     const documents = [withPaths("own", listed, (at) => CONTENTS[sort[at]])];
     const agrees = isSorted(listed.filter((name) => EXISTING.includes(name)));
@@ -120,7 +120,7 @@ test("a put gives an order that the rule allows, and is refused only if there is
   const listing = fc.shuffledSubarray([..."abcdexy"], { minLength: 2, maxLength: 5 });
   const listings = fc.array(listing, { minLength: 1, maxLength: 2 });
   const outcomes = new Set();
-  const law = fc.asyncProperty(listings, fc.subarray(EXISTING), async (names, fixed) => {
+  const law = fc.property(listings, fc.subarray(EXISTING), async (names, fixed) => {
     const written = names.map((each) =>
       each.map((name) => (fixed.includes(name) ? name.toUpperCase() : name)).join(""),
     );

@@ -2,7 +2,7 @@
  * Two submissions planned on the same state: the second is stale, or it is what it would be if it were planned only now.
  * So whatever was judged is in the basis of a write set, and no order of commits makes what no order of submissions does.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Proposal } from "../../../services/ownership/propose.ts";
 import { DEVICES, instanceOf, service, step, takeStep } from "../../support/ownership-histories.ts";
@@ -36,8 +36,8 @@ function written({ body: { basis: _basis, ...rest } }: Proposal, { state }: Owne
 /** The only items of the network that references point at. */
 const VLANS = ["7", "8"].map(at.vlan);
 
-test("what is committed late is stale, or what it would be if it were made now", () => {
-  fc.assert(
+test("what is committed late is stale, or what it would be if it were made now", async () => {
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 4 }), step, submission, (steps, between, late) => {
       const story = new OwnershipStory({ devices: DEVICES });
       for (const each of steps) takeStep(story, each);

@@ -1,5 +1,5 @@
 /** The same submission on the same state is the same proposal, to the letter: plans are approved by their digest. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import type { Proposal } from "../../../services/ownership/propose.ts";
@@ -31,9 +31,9 @@ const elsewhere = (each: StoryService): StoryService => ({ ...each, targets: [..
 
 const submission = fc.uniqueArray(instanceOf(service), { minLength: 1, maxLength: 3, selector: (each) => each.name });
 
-test("a proposal depends on no order of files, targets or maps", () => {
+test("a proposal depends on no order of files, targets or maps", async () => {
   let [accepted, several] = [0, 0];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 5 }), submission, (steps, services) => {
       const story = new OwnershipStory({ devices: DEVICES });
       for (const each of steps) takeStep(story, each);

@@ -1,6 +1,6 @@
 /** Expressions are written anew so that they can be charged for; what CEL gives for them stays what it is. */
 import { Environment } from "@marcbachmann/cel-js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { readCel } from "../../../services/compile/cel.ts";
 import { CompileBudget } from "../../../services/compile/compile-budget.ts";
@@ -63,9 +63,9 @@ const { expression } = fc.letrec<Record<"expression" | "bool" | "int" | "text" |
   return { int, text, list, bool, expression: fc.oneof(int, text, list, bool) };
 });
 
-test("what CEL gives, the charged expression gives", () => {
+test("what CEL gives, the charged expression gives", async () => {
   const counts = { values: 0, errors: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(expression, (text) => {
       fc.pre(text.length < 3_000);
       let expected: unknown;

@@ -1,5 +1,5 @@
 /** What can be put one instance after the other, in some order, is never refused for needing each other when it comes at once. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { DEVICES, instanceOf, step } from "../../support/ownership-histories.ts";
 import { OwnershipStory, type StoryService } from "../../support/ownership-story.ts";
@@ -38,9 +38,9 @@ function begin(
   return story;
 }
 
-test("accepted one by one is accepted together", () => {
+test("accepted one by one is accepted together", async () => {
   const mix = { cycles: 0, parents: 0, accepted: 0, conflicts: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 3 }), instances, (before, services) => {
       const codes = codesOf(begin(before).propose(...services));
       if (codes.includes("conflict")) {

@@ -2,7 +2,7 @@
  * Who only writes what to create leaves nothing behind: on devices that had nothing, the removal of every service, in any
  * order and whatever they were before, takes all of it along - entries in entries, presence containers, orders, cases.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { at } from "../../support/ownership-network.ts";
 import { OwnershipStory, type StoryRule, type StoryService } from "../../support/ownership-story.ts";
@@ -55,9 +55,9 @@ function remove(story: OwnershipStory, name: string): void {
   if (story.state.services.has(name)) story.remove(name);
 }
 
-test("when every service has gone, so has everything they made", () => {
+test("when every service has gone, so has everything they made", async () => {
   let most = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(steps, fc.shuffledSubarray(SERVICES, { minLength: SERVICES.length }), (taken, order) => {
       const story = new OwnershipStory({ devices: DEVICES });
       for (const each of taken) {

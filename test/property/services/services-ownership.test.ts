@@ -1,5 +1,5 @@
 /** Random histories of submissions, removals and imports: the rules and their plain model tell the same. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { compareText } from "../../../model/compare-text.ts";
 import { DEVICES, type Step, changed, shape, step, valueInPath } from "../../support/ownership-histories.ts";
@@ -159,8 +159,8 @@ function byPlace(a: { readonly place: string }, b: { readonly place: string }): 
 
 const HISTORIES = runCount(400, 1_000);
 
-test("any history ends as the plain model says, after every step", () => {
-  fc.assert(
+test("any history ends as the plain model says, after every step", async () => {
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 3, maxLength: 10 }), (steps) => {
       const world = new World();
       for (const each of steps) {

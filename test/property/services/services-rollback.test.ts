@@ -1,5 +1,5 @@
 /** Random histories with returns in them: after a return to N the state is that of N, but for who set it and when. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { valueOf } from "../../support/results.ts";
 import { RollbackStory, picture } from "../../support/rollback-story.ts";
@@ -70,8 +70,8 @@ function only(state: RollbackStory["story"]["state"], name: string) {
   return { ...state, devices, services, definitions: new Map() };
 }
 
-test("after a return to a revision the state is the one of that revision", () => {
-  fc.assert(
+test("after a return to a revision the state is the one of that revision", async () => {
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 3, maxLength: 12 }), (steps) => {
       const story = new RollbackStory({ devices: DEVICES });
       for (const each of steps) take(story, each);

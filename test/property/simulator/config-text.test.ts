@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { formatXml } from "../../../codec/xml/format-xml.ts";
 import { type XmlElement, xmlElement } from "../../../codec/xml/xml-element.ts";
@@ -14,9 +14,9 @@ function replyText(data: XmlElement): string {
   return text.value;
 }
 
-it("writes the bytes of the whole report, also from remembered nodes", () => {
+it("writes the bytes of the whole report, also from remembered nodes", async () => {
   const trees = arbitraryData({ origins: ["set", "default"], opaque: "xml" });
-  fc.assert(
+  await fc.assert(
     fc.property(trees, (tree) => {
       const empty = openElement(baseNamespace, "data");
       const slow = replyText(xmlElement({ ...empty, children: [...empty.children, ...reportXml(tree, "explicit")] }));

@@ -6,8 +6,8 @@ import { randomCells } from "../random-scenarios.ts";
 
 const harness = fileHarness();
 
-describe("random faults", () => {
-  for (const cell of randomCells(runCount(30, 2000))) {
+describe("random faults", async () => {
+  for (const cell of await randomCells(runCount(30, 2000))) {
     test(cellName(cell), async () => {
       await harness.run(cell);
     });

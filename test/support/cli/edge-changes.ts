@@ -1,5 +1,5 @@
 /** Seeded changes to the edges of `edge-network.ts`. About half are mistakes, but only the routers say which do harm. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { CUSTOMERS, OURS, PEERS, PRIVATE, THEIRS, UNICAST } from "./edge-network.ts";
 
 const block = (header, ...lines) => [header, ...lines.map((line) => line.replaceAll(/^/gmu, " "))].join("\n");
@@ -46,7 +46,7 @@ const ROUTINE = {
 };
 
 /** Mistakes and routine changes alternate, and each kind is taken before one is repeated. */
-export function edgeChanges(seed: number, count: number) {
+export async function edgeChanges(seed: number, count: number) {
   const choices = fc.record({
     edge: fc.constantFrom("e1", "e2"),
     // The pings of the core come from the last prefix.
@@ -54,7 +54,7 @@ export function edgeChanges(seed: number, count: number) {
     theirs: fc.constantFrom(...THEIRS),
     number: fc.integer({ min: 1, max: 500 }),
   });
-  return fc.sample(choices, { seed, numRuns: count }).map((choice, at) => {
+  return (await fc.sample(choices, { seed, numRuns: count })).map((choice, at) => {
     const kinds = Object.entries(at % 2 === 0 ? MISTAKES : ROUTINE);
     const [name, textOf] = kinds[(seed + Math.floor(at / 2)) % kinds.length];
     return { name, edge: choice.edge, text: `${textOf({ ...choice, ...PEERS[choice.edge] })}\n` };

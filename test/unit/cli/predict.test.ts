@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { predict } from "../../../codec/cli/predict/predict.ts";
 import { related, removalOf, selectLines } from "../../../codec/cli/predict/relations.ts";
@@ -28,7 +28,7 @@ const { dialect, read } = own;
 const textOf = (state) => configText(dialect, treeOf(state).roots);
 const after = (state, commands) => commands.reduce((at, command) => predict(dialect, at, command).state ?? at, state);
 
-test("every state keeps its value, in whatever order states are used", () => {
+test("every state keeps its value, in whatever order states are used", async () => {
   const lines = [
     "process a",
     "port p1",
@@ -58,7 +58,7 @@ test("every state keeps its value, in whatever order states are used", () => {
     }
     expect(treeOf(seen[0].state).roots).toBe(base.roots);
   });
-  fc.assert(property, { seed: testSeed(), numRuns: runCount(2, 200) });
+  await fc.assert(property, { seed: testSeed(), numRuns: runCount(2, 200) });
 });
 
 test("a refusal of one part of a command leaves no other part behind", () => {

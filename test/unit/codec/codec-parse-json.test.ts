@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type JsonValue, formatJson } from "../../../codec/json/json-value.ts";
 import { type JsonLimits, parseJson } from "../../../codec/json/parse-json.ts";
@@ -101,8 +101,8 @@ describe("parseJson", () => {
     });
   });
 
-  it("reads what JSON.parse reads", () => {
-    fc.assert(
+  it("reads what JSON.parse reads", async () => {
+    await fc.assert(
       fc.property(fc.json({ maxDepth: 5 }), fc.constantFrom("compact", "indented", "canonical"), (text, layout) => {
         const value = valueOf(parseJson(text, { source: "f" }));
         expect(plain(value)).toEqual(JSON.parse(text));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { plainNumber } from "../../../codec/json/plain-number.ts";
 
@@ -39,9 +39,9 @@ function scaled(text: string): bigint {
   return BigInt(whole + fraction + "0".repeat(60 - fraction.length + Number(exponent)));
 }
 
-it("changes the spelling and never the number", () => {
+it("changes the spelling and never the number", async () => {
   const number = fc.stringMatching(/^-?(0|[1-9][0-9]{0,18})(\.[0-9]{1,18})?([eE][-+]?[0-3]?[0-9])?$/);
-  fc.assert(
+  await fc.assert(
     fc.property(number, (text) => {
       const plain = plainNumber(text);
       expect(plain).toMatch(/^-?\d+(\.\d*[1-9])?$/);

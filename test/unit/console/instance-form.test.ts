@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { z } from "zod";
@@ -53,12 +53,12 @@ test("a secret moves with its list entry", () => {
   expect(documentOf({ ...draft, parameters })).toContain("users:\n    - { name: eve, word: 123456 }\n");
 });
 
-test("typed text stays text, in a field and in a YAML control", () => {
+test("typed text stays text, in a field and in a YAML control", async () => {
   const text = fc.oneof(
     fc.string({ unit: "binary" }),
     fc.constantFrom("0x10", "null", "1.5", "a: b", "\n---\n", " x ", " a\nb", "a\n\nb\n", "a \n b"),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(text, (value) => {
       const document = documentOf({ ...edit(STORED), parameters: { value } });
       expect(readSubmission([{ name: "f", text: document }]).value.instances[0].parameters).toEqual({ value });

@@ -1,5 +1,5 @@
 import { ApplicationFailure, RawValue } from "@temporalio/common";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   MAX_PAYLOAD_BYTES,
@@ -21,8 +21,8 @@ function failureOf(convert: () => unknown): ApplicationFailure {
 }
 
 describe("out", () => {
-  test("JSON values come back as they are", () => {
-    fc.assert(
+  test("JSON values come back as they are", async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         expect(payloadConverter.fromPayload(payloadConverter.toPayload(value))).toEqual(
           JSON.parse(JSON.stringify(value)),
@@ -89,9 +89,9 @@ describe("in", () => {
     expect(value).toMatchObject({ kind: "undecodable", encoding });
   });
 
-  test("never throws, whatever the bytes", () => {
+  test("never throws, whatever the bytes", async () => {
     const encodings = fc.constantFrom("json/plain", "binary/plain", "binary/null", "json/other");
-    fc.assert(
+    await fc.assert(
       fc.property(encodings, fc.uint8Array(), (encoding, data) => {
         payloadConverter.fromPayload({ metadata: { encoding: bytes(encoding) }, data });
       }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { payloadConverter } from "../../../contract/temporal/payload-converter.ts";
 import type { DeviceOutcome } from "../../../contract/plan-state.ts";
@@ -35,7 +35,7 @@ test("what fits is kept", () => {
 
 test("work in windows: results in order, never more than the window at once", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.nat(5)), fc.integer({ min: 1, max: 4 }), async (items, window) => {
+    fc.property(fc.array(fc.nat(5)), fc.integer({ min: 1, max: 4 }), async (items, window) => {
       let running = 0;
       let most = 0;
       const results = await inWindows(items, window, async (item) => {

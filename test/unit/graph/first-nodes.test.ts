@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { itemsBySchemaNode, itemsOf, treeFromItems } from "../../../codec/items.ts";
 import { byPath } from "../../../graph/baseline/column.ts";
@@ -13,8 +13,8 @@ import { arbitraryData } from "../../support/arbitrary-data.ts";
 import { valueOf } from "../../support/results.ts";
 import { testSeed } from "../../support/seed.ts";
 
-test("the items of one schema node are those of one schema path", () => {
-  fc.assert(
+test("the items of one schema node are those of one schema path", async () => {
+  await fc.assert(
     fc.property(arbitraryData({ origins: ["set", "default"], opaque: "xml" }), (tree) => {
       expect(itemsBySchemaNode(tree)).toEqual([...grouped(itemsOf(tree), ({ path }) => schemaPathOf(path)).values()]);
     }),
@@ -34,7 +34,7 @@ const last = [
 test("a first import has the columns of all its nodes, and the items that its report and its secrets need", async () => {
   const port = fc.tuple(fc.string({ unit: fc.constantFrom(..."ab1/]'é") }), fc.subarray(["a", "a-b"]));
   await fc.assert(
-    fc.asyncProperty(fc.array(port, { minLength: 1000, maxLength: 1200 }), async (ports) => {
+    fc.property(fc.array(port, { minLength: 1000, maxLength: 1200 }), async (ports) => {
       const all = ports.flatMap(([name, leafs], at) => {
         const path = `/m:port${predicate("name", `${name}-${at}`)}`;
         const below = leafs.map((each) => leaf(`${path}/${each}`, plainValue("string", name)));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { schemaPathOf } from "../../../graph/apply/forms.ts";
 import { type Baseline, type Selection, baselineRows, readBaseline } from "../../../graph/baseline/baseline.ts";
@@ -77,7 +77,7 @@ const textOf = (versions: readonly NodeVersion[]): string =>
 
 test("a baseline gives back its nodes, whole or by column and value, and does not depend on their order", async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.uniqueArray(version, { selector: (each) => each.path, maxLength: 80, size: "max" }),
       async (versions) => {
         const { parts, read } = await stored(versions);
@@ -102,7 +102,7 @@ const RUNS = { seed: testSeed("TENURE_BASELINE_SEED"), numRuns: 60 };
 
 test("a column's shapes are read without its values, and a column that lost a part is not intact", async () => {
   await fc.assert(
-    fc.asyncProperty(device, async (versions) => {
+    fc.property(device, async (versions) => {
       for (const [path, column] of await encodeColumns(versions)) {
         const [dictionary, codes, paths] = column.split("\t").map((field) => JSON.parse(field));
         expect(shapesOf(column)).toEqual(dictionary[0]);
@@ -122,7 +122,7 @@ test("a column's shapes are read without its values, and a column that lost a pa
 
 test("pruning only the changed columns gives the columns of the remaining nodes", async () => {
   await fc.assert(
-    fc.asyncProperty(device, device, fc.nat(4), async (older, others, count) => {
+    fc.property(device, device, fc.nat(4), async (older, others, count) => {
       const rewritten = older
         .slice(0, count)
         .map((each, at) => ({ ...each, from: 3, form: at ? each.form : undefined }));
@@ -142,7 +142,7 @@ test("pruning only the changed columns gives the columns of the remaining nodes"
 
 test("the columns of an import give back its nodes, and become a baseline without being decoded", async () => {
   await fc.assert(
-    fc.asyncProperty(device, async (versions) => {
+    fc.property(device, async (versions) => {
       const put = [...versions]
         .sort(byPath)
         .flatMap(({ form }) => (form ? { item: form.item, setBy: form.setBy, retained: form.retained } : []));

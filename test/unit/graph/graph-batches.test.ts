@@ -1,5 +1,5 @@
 import canonicalize from "canonicalize";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { canonicalJson, canonicalJsonInTurns } from "../../../graph/canonical-json.ts";
 import { type DeviceState, createDeviceCache } from "../../../graph/reads/device-cache.ts";
@@ -65,15 +65,15 @@ describe("canonical text in turns", () => {
 
   test("is the canonical text", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.dictionary(fc.string(), plain), async (value) => {
+      fc.property(fc.dictionary(fc.string(), plain), async (value) => {
         expect(await canonicalJsonInTurns(value)).toBe(canonicalJson(value));
       }),
     );
   });
 
-  test("equals RFC 8785, also with names that objects keep in another order", () => {
+  test("equals RFC 8785, also with names that objects keep in another order", async () => {
     const name = fc.oneof(fc.string({ maxLength: 2 }), fc.constantFrom("9", "10", "-1", "__proto__", "\\ud800", "😀"));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(name, plain, { maxKeys: 12 }), (value) => {
         expect(canonicalJson(value)).toBe(canonicalize(value));
       }),

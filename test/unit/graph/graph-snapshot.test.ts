@@ -3,7 +3,7 @@
  * the records behind it give tells of every later revision what all records together give; and a snapshot that is taken
  * again from itself is the same.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
 import { type DocumentStore, openDocumentStore } from "../../../graph/documents/document-store.ts";
@@ -231,7 +231,7 @@ test("a snapshot and the records behind it tell of every later revision what all
   const documents = overlayDocuments(await openDocumentStore(testFolder(), realFiles));
   let compared = 0;
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(step, { minLength: 3, maxLength: 30 }),
       fc.double({ min: 0, max: 1, noNaN: true }),
       async (steps, place) => {

@@ -1,6 +1,6 @@
 import { appendFileSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { realFiles } from "../../../graph/disk/files.ts";
 import { EMPTY_LOCKS, type LockEvent, applyLockEvent } from "../../../graph/locks/lock-table.ts";
@@ -153,13 +153,13 @@ describe("the log", () => {
   });
 });
 
-test("whatever happens: no key has two holders, order is kept where keys meet, and nothing free is waited for", () => {
+test("whatever happens: no key has two holders, order is kept where keys meet, and nothing free is waited for", async () => {
   const keys = fc.uniqueArray(fc.constantFrom("k1", "k2", "k3", "k4"), { minLength: 1, maxLength: 3 });
   const event = fc.oneof(
     fc.record({ what: fc.constant("request" as const), id: fc.nat(9), keys }),
     fc.record({ what: fc.constantFrom("release" as const, "reap" as const), id: fc.nat(9), keys }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(event, { maxLength: 60 }), (events) => {
       let table = EMPTY_LOCKS;
       let lastToken = 0;

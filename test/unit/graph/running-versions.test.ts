@@ -1,6 +1,6 @@
 import { readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { realFiles } from "../../../graph/disk/files.ts";
 import { openDocumentStore } from "../../../graph/documents/document-store.ts";
@@ -34,10 +34,10 @@ async function open(folder = testFolder(), files = unsynced) {
   return { folder, documents, versions, add };
 }
 
-test("a delta gives the new text, and holds each new digest whole", () => {
+test("a delta gives the new text, and holds each new digest whole", async () => {
   const piece = fc.constantFrom("1", '"é😀"', "x".repeat(60), "y".repeat(1100), "a".repeat(64), `${"a".repeat(63)}b`);
   const text = fc.array(piece, { maxLength: 12 }).map((pieces) => pieces.join());
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (before, after) => {
       const delta = deltaOf(before, after);
       expect(applyDelta(before, delta)).toBe(after);

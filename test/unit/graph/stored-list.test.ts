@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { List } from "../../../contract/list.ts";
 import { digestOf } from "../../../graph/canonical-json.ts";
@@ -15,7 +15,7 @@ function memoryStore() {
 test("a page is that slice of the whole list, however the list was appended", async () => {
   const parts = fc.array(fc.array(fc.nat(), { maxLength: 30, size: "max" }), { maxLength: 5 });
   await fc.assert(
-    fc.asyncProperty(parts, fc.nat(100), fc.nat(60), async (appended, from, count) => {
+    fc.property(parts, fc.nat(100), fc.nat(60), async (appended, from, count) => {
       const store = memoryStore();
       let list: List<number> = [];
       for (const items of appended) list = await appendToList(store, list, items);

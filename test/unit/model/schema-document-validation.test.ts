@@ -2,7 +2,7 @@
  * A schema read from its document judges data as the compiled one does: the same findings, at the same places, for every
  * case of the verdict corpus, for random configurations, and where one grouping is used in several places.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Schema } from "../../../model/schema.ts";
 import { type ValidationFinding, validateTree } from "../../../model/validation/validate-tree.ts";
@@ -38,11 +38,11 @@ describe("a schema read from its document", () => {
   it.each([
     ["a network", NETWORK_YANG, networkData],
     ["services", SERVICES_YANG, servicesData],
-  ] as const)("judges random configurations of %s alike", (_, yang, documents) => {
+  ] as const)("judges random configurations of %s alike", async (_, yang, documents) => {
     const schema = caseSchema(caseOf(yang, {}));
     const again = readAgain(schema);
     let invalid = 0;
-    for (const data of fc.sample(documents, { seed: 6020, numRuns: 300 })) {
+    for (const data of await fc.sample(documents, { seed: 6020, numRuns: 300 })) {
       const each = caseOf(yang, data);
       const expected = findings(each, schema);
       expect(findings(each, again)).toEqual(expected);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { isSameInstant } from "../../../model/values/instant.ts";
 import type { TypeSchema } from "../../../model/schema.ts";
@@ -49,9 +49,9 @@ it("holds for the typedef alone", () => {
   expect(isSameInstant(dateAndTime, sealed, plainValue("string", a))).toBe(false);
 });
 
-it("agrees with the calendar of JavaScript", () => {
+it("agrees with the calendar of JavaScript", async () => {
   const time = fc.integer({ min: Date.UTC(1000, 0, 1), max: Date.UTC(9990, 0, 1) });
-  fc.assert(
+  await fc.assert(
     fc.property(
       time,
       fc.integer({ min: -23 * 60, max: 23 * 60 }).filter((offset) => offset !== 0),

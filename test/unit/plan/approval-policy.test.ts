@@ -1,7 +1,7 @@
 /** What an approval policy asks of a plan, who counts, and how its file is read. */
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { formatDiagnostic } from "../../../model/diagnostic.ts";
 import { approvalPolicyJsonSchema, readApprovalPolicy } from "../../../plan/approval/approval-policy-document.ts";
@@ -114,10 +114,10 @@ rules:
     expect(requirementOf(policy, changeOf({ [name]: [] })).approvals).toBe(taken === "yes" ? 2 : 1);
   });
 
-  it("never gets less by one more device or operation", () => {
+  it("never gets less by one more device or operation", async () => {
     const impact = fc.uniqueArray(fc.constantFrom(...IMPACT_CLASSES));
     const plan = fc.dictionary(fc.constantFrom("core-1", "core-2", "edge-1"), impact);
-    fc.assert(
+    await fc.assert(
       fc.property(plan, plan, (one, two) => {
         const less = requirementOf(strict, changeOf(one));
         const more = requirementOf(strict, {
@@ -168,10 +168,10 @@ describe("several approvals", () => {
     expect(isNeeded(needs, [ben], { ...ben, approver: "carla" })).toBe(false);
   });
 
-  it("are enough exactly when each person can stand for one of the places", () => {
+  it("are enough exactly when each person can stand for one of the places", async () => {
     const person = fc.uniqueArray(fc.constantFrom("a", "b", "c"));
     const groups = fc.dictionary(fc.constantFrom("a", "b", "c"), fc.integer({ min: 1, max: 2 }));
-    fc.assert(
+    await fc.assert(
       fc.property(groups, fc.nat(2), fc.array(person, { maxLength: 6 }), (wanted, anybody, people) => {
         const places = Object.entries(wanted).flatMap(([group, count]) => Array.from({ length: count }, () => group));
         const approvals = Math.max(1, places.length + anybody);

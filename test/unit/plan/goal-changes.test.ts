@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { type GoalChange, goalChanges } from "../../../plan/compare/goal-changes.ts";
 import type { PlainJson, PlainJsonObject } from "../../../plan/documents/plain-json.ts";
@@ -41,14 +41,14 @@ function patched(before: PlainJsonObject, changes: readonly GoalChange[]): Plain
   return result;
 }
 
-it("the changes make one goal of the other, and none are left", () => {
+it("the changes make one goal of the other, and none are left", async () => {
   const name = fc.constantFrom("a", "b", "a/b", "~1", "", "toString", "c");
   const value = fc.oneof(fc.integer({ min: 0, max: 2 }), fc.constant(null), fc.array(fc.boolean(), { maxLength: 2 }));
   const goal = fc.dictionary(
     name,
     fc.oneof(value, fc.dictionary(name, fc.oneof(value, fc.dictionary(name, value, { maxKeys: 3 })), { maxKeys: 3 })),
   ) as fc.Arbitrary<PlainJsonObject>;
-  fc.assert(
+  await fc.assert(
     fc.property(goal, goal, (before, after) => {
       expect(patched(before, goalChanges(before, after))).toEqual(after);
       expect(goalChanges(after, after)).toEqual([]);

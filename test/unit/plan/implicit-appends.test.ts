@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { applyOperations } from "../../../plan/compare/apply-operations.ts";
 import { withImplicitAppends } from "../../../plan/render/implicit-appends.ts";
@@ -7,8 +7,8 @@ import { content, net, operationsFor } from "./plan-model.ts";
 const rules = (names: readonly string[]) => ({ rule: names.map((name) => ({ name })) });
 const names = fc.shuffledSubarray([..."abcdef"], { minLength: 1 });
 
-test("the new entries at the end of a list have no position, also beside moves", () => {
-  fc.assert(
+test("the new entries at the end of a list have no position, also beside moves", async () => {
+  await fc.assert(
     fc.property(names, names, (before, after) => {
       const observed = net(rules(before));
       const sent = withImplicitAppends(observed, operationsFor(rules(after), rules(before)));

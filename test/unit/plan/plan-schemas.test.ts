@@ -1,7 +1,7 @@
 /** The published JSON Schemas of plans and their readers say the same of every document. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { Ajv2020 } from "ajv/dist/2020.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { headerSchema } from "../../../plan/documents/header-schema.ts";
 import { headerFormat, sectionFormat } from "../../../plan/documents/plan-document.ts";
@@ -95,11 +95,11 @@ describe.each([
     expect(verdicts(document)).toEqual({ reader: true, schema: true });
   });
 
-  test("reader and schema agree on documents in which anything was changed", () => {
+  test("reader and schema agree on documents in which anything was changed", async () => {
     const places = JSON.stringify(document).split(/[,[{]/u).length;
     const words = [digest, "after", "create", "drift", "s", "/a:b", 0, -1, 1.5, 2 ** 53, null, [], {}, true];
     const counts = { taken: 0, refused: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(changedJson([document], { places, words }), (changed) => {
         const { reader, schema } = verdicts(changed);
         counts[reader ? "taken" : "refused"] += 1;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type FilterEntry, nameEntries, numberEntries } from "../../../resources/mapping/entry-places.ts";
 
@@ -74,10 +74,10 @@ describe("numbered entries", () => {
     expect(places.filter(({ key, was, isSame }) => isSame && was?.sequence === key)).toHaveLength(499);
   });
 
-  it("gives ascending numbers, and an entry's number to no other entry", () => {
+  it("gives ascending numbers, and an entry's number to no other entry", async () => {
     const hosts = fc.shuffledSubarray(["a", "b", "c", "d", "e", "f", "g"]);
     const numbers = fc.uniqueArray(fc.integer({ min: 1, max: 12 }), { minLength: 7, maxLength: 7 });
-    fc.assert(
+    await fc.assert(
       fc.property(hosts, hosts, numbers, (before, after, unsorted) => {
         const sequences = [...unsorted].sort((a, b) => a - b);
         const present = before.map((host, index) => ({ host, sequence: sequences[index] }));

@@ -1,7 +1,7 @@
 /** The published JSON Schemas of service documents and their reader say the same of every document. */
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { Ajv2020, type ValidateFunction } from "ajv/dist/2020.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { jsonData, readYaml } from "../../../codec/yaml/read-yaml.ts";
 import { isSelector, parseSelector } from "../../../model/device-selector.ts";
@@ -120,12 +120,12 @@ describe("a table of documents", () => {
   });
 });
 
-test("and of documents in which anything was changed", () => {
+test("and of documents in which anything was changed", async () => {
   // The reader sees how a number is spelled, and refuses exponents; a schema sees what it is.
   const words = ["r1", "x in y", "owns", 0, 1.5, null, [], {}, "kind", "definition", true];
   const documents = changedJson([definition, instance], { places: 40, words });
   const counts = { taken: 0, refused: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(documents, (document) => {
       fc.pre(kindIsKept(document) && !hasInvalidSelector(document));
       const { reader, schema } = verdicts(document);

@@ -1,5 +1,5 @@
 /** Draws weeks with procedures. A theme's opening sets the scene, and random steps follow. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { CLI } from "../../reference.ts";
 import { record, sometimes, weighted } from "../../themes.ts";
 import { type WeekPlan, themesOf } from "../themes.ts";

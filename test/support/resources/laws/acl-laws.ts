@@ -1,5 +1,5 @@
 /** The laws of a resource for the kind ACL. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, describe, expect, test } from "vitest";
 import { itemsOf } from "../../../../codec/items.ts";
 import type { Schema } from "../../../../model/schema.ts";
@@ -316,9 +316,9 @@ export function aclLaws(set: FamilyCase): void {
 
     const evaluators = isLimited ? undefined : PACKET_EVALUATORS[family];
     if (evaluators === undefined) return;
-    describe.each(["ipv4", "ipv6"] as const)("%s packets", (version) => {
+    describe.each(["ipv4", "ipv6"] as const)("%s packets", async (version) => {
       const packets = samplePackets(version);
-      const histories = fc.sample(aclHistory(version, hasTypes, 6), { numRuns: runCount(2, 100) });
+      const histories = await fc.sample(aclHistory(version, hasTypes, 6), { numRuns: runCount(2, 100) });
       test.each([...histories.keys()])("generated ACL %i passes them as written, also after edits", async (index) => {
         const lab = base.fork();
         for (const [step, wanted] of histories[index].entries()) {

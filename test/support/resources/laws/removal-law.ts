@@ -1,5 +1,5 @@
 /** Law 8 of a resource: deleting an object's documents deletes the object. A sibling tenant is always there. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { isWithin } from "../../../../model/path.ts";
 import { runCount } from "../../seed.ts";
@@ -66,7 +66,7 @@ export function removalLaw(family: FamilyName): void {
     const begun = await start();
     const adopted = begun.both.fork();
     await adopted.put([...begun.own, ...begun.others]);
-    const law = fc.asyncProperty(fc.shuffledSubarray([...begun.own], { maxLength: 3 }), async (first) => {
+    const law = fc.property(fc.shuffledSubarray([...begun.own], { maxLength: 3 }), async (first) => {
       const lab = adopted.fork();
       const named: string[] = [];
       for (const { name } of first) {

@@ -1,5 +1,5 @@
 /** One spec, one behaviour: every family treats routes as the documents say, so all give one answer. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, describe, expect, test } from "vitest";
 import type { Schema } from "../../../../model/schema.ts";
 import { waitingConditions } from "../../../../services/resources/conditions.ts";
@@ -48,13 +48,13 @@ export function routeLaws(set: FamilyCase): void {
     );
   }
 
-  describe("routes", () => {
+  describe("routes", async () => {
     let schema: Schema;
     beforeAll(async () => {
       schema = await compileSet(set);
     });
 
-    const histories = fc.sample(
+    const histories = await fc.sample(
       fc.noBias(fc.tuple(firstRouting, fc.array(routingEdit, { minLength: 6, maxLength: 6 }))),
       {
         numRuns: runCount(3, 60),

@@ -1,5 +1,5 @@
 /** Generated ACLs and edits, sample packets, and the answer that the manual promises for them. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { ENDS, type Packet, inPrefix, isBetween, isNeighborDiscovery } from "./packet.ts";
 
 type Version = Packet["version"];

@@ -1,5 +1,5 @@
 /** Generated prefix lists, policies and peers, edits of them, and routes that tell them apart. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { ListDocument, PeerDocument, PolicyDocument, Routing, Statement } from "./intended-route.ts";
 import { type Route, lengthOf, maximumLength } from "./route.ts";
 

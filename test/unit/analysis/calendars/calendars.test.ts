@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { calendarWarnings } from "../../../../analysis/calendars/calendar-warnings.ts";
 import { nextOpenSpan, stateAt } from "../../../../analysis/calendars/open-times.ts";
@@ -61,7 +61,7 @@ describe("daylight saving time", () => {
     expect(nextWindow("2030-04-01", berlin, newYork)).toBe("2030-10-28T13:00 2030-10-28T14:00");
   });
 
-  test("a window is open exactly while an independent clock says so", () => {
+  test("a window is open exactly while an independent clock says so", async () => {
     const zones = [
       "Europe/Berlin",
       "America/Los_Angeles",
@@ -80,7 +80,7 @@ describe("daylight saving time", () => {
         const isOpen = !["Sat", "Sun"].includes(part("weekday")) && hour >= 8 && hour < 20;
         return stateAt({ calendar }, at).isOpen === isOpen;
       };
-      fc.assert(fc.property(time, agrees), { seed: 1, numRuns: 60 });
+      await fc.assert(fc.property(time, agrees), { seed: 1, numRuns: 60 });
     }
   });
 });

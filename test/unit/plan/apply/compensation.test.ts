@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { DataTree } from "../../../../model/tree.ts";
 import { type CompensationFacts, planCompensation } from "../../../../plan/apply/compensation.ts";
@@ -57,8 +57,8 @@ describe("compensation", () => {
     )
     .map(([nodes, choice]) => ({ ...nodes, ...choice }));
 
-  test("restores the previous configuration after any prefix of the operations", () => {
-    fc.assert(
+  test("restores the previous configuration after any prefix of the operations", async () => {
+    await fc.assert(
       fc.property(configuration, configuration, (from, to) => {
         const [before, after] = [net(from), net(to)];
         const planned = change(before, after);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { DeviceProfile } from "../../../../plan/device/device-profile.ts";
 import { standardProfile } from "../../../../plan/device/profile/standard-profile.ts";
@@ -171,9 +171,9 @@ describe("the shapes of a Get reply", () => {
     expect(() => collect(reply, { options: { target: "r1" } })).toThrow(message);
   });
 
-  it("reads any configuration from updates for its single leafs", () => {
+  it("reads any configuration from updates for its single leafs", async () => {
     const trees = arbitrarySchema.chain((each) => arbitraryTree(each, { origins: ["set"], opaque: "json" }));
-    fc.assert(
+    await fc.assert(
       fc.property(trees, (tree) => {
         const update = updatesOf(tree, { origin: "", steps: [] }, { encoding: "JSON_IETF", replies: "leaves" });
         expect(contentOf(collect([{ update }], {}, tree.schema))).toEqual(contentOf({ tree }));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Member, traceOrigins } from "../../../../server/intent/compliance/trace-origins.ts";
 
@@ -42,7 +42,7 @@ test("the origin is the start of the last unbroken run, as a check of every revi
   const values = fc.oneof(fc.subarray([1, 2]), fc.subarray([-1, 2]));
   const histories = fc.array(fc.record({ a: values, b: values, c: values }), { minLength: 1, maxLength: 8 });
   await fc.assert(
-    fc.asyncProperty(histories, fc.boolean(), fc.nat(8), async (history, isUnique, pruned) => {
+    fc.property(histories, fc.boolean(), fc.nat(8), async (history, isUnique, pruned) => {
       const { trace, violationsAt } = lab(history, isUnique);
       const oldest = Math.min(pruned, history.length);
       const expected = trace.violations.map(({ id }) => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { readYaml, roundedData } from "../../../../codec/yaml/read-yaml.ts";
 import { fieldText } from "../../../../services/discovery/document-text.ts";
@@ -116,7 +116,7 @@ test.each([
   expect(files.flatMap(({ services }) => services.flatMap(({ targets }) => targets))).toHaveLength(6);
 });
 
-test("any data reads back from its YAML", () => {
+test("any data reads back from its YAML", async () => {
   const text = fc.oneof(
     fc.string({ unit: "binary" }),
     fc.string({ size: "medium" }),
@@ -144,16 +144,16 @@ test("any data reads back from its YAML", () => {
       fc.dictionary(fc.constantFrom("a", "b c", "on", "1"), tie("data"), { noNullPrototype: true }),
     ),
   }));
-  fc.assert(
+  await fc.assert(
     fc.property(data, (spec) => {
       expect(valueOf(readYaml("x", fieldText("spec", spec))).map(roundedData)).toEqual([{ spec }]);
     }),
   );
 });
 
-test("any lines read back from their block, and each has a row", () => {
+test("any lines read back from their block, and each has a row", async () => {
   const line = fc.constantFrom("", " ", "  pass", "end ", "# note", "---", "\tx", "a\r", 'b: "c"', "d\\", "- e");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line, { minLength: 2, maxLength: 5 }), (lines) => {
       const text = lines.join("\n");
       const spec = { first: text, list: [text, { text, next: 1 }, [text]], last: text };

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { Ajv2020 } from "ajv/dist/2020.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { itemsOf } from "../../../../codec/items.ts";
 import { readServiceDocuments } from "../../../../services/documents/documents.ts";
@@ -177,7 +177,7 @@ test.each<[object, string, string]>([
   expect(extentOfVersion(version)).toEqual(pool.extent);
 });
 
-test("a pool with exclusions has the values that a list of them has", () => {
+test("a pool with exclusions has the values that a list of them has", async () => {
   const all = Array.from({ length: 20 }, (_, index) => index + 5);
   const run = fc.tuple(fc.integer({ min: 5, max: 24 }), fc.nat(3)).map(([from, more]) => [from, from + more]);
   const pool = fc.array(run, { maxLength: 4 }).map((runs) => ({
@@ -196,10 +196,10 @@ test("a pool with exclusions has the values that a list of them has", () => {
     expect(indexesOf(extent, other)).toEqual(inside.length === 0 ? undefined : { from: inside[0], to: inside.at(-1) });
     expect([shareValues(extent, other), shareValues(other, extent)]).toEqual([inside.length > 0, inside.length > 0]);
   });
-  fc.assert(property, { seed: testSeed(), numRuns: 300 });
+  await fc.assert(property, { seed: testSeed(), numRuns: 300 });
 });
 
-test("the lowest free value and the counts are those of a search through every value", () => {
+test("the lowest free value and the counts are those of a search through every value", async () => {
   const service = fc.constantFrom("a", "b");
   const use = fc.tuple(fc.nat(30), fc.nat(3), fc.option(service, { nil: undefined })).map(
     ([first, more, owner]): Use => ({
@@ -230,7 +230,7 @@ test("the lowest free value and the counts are those of a search through every v
       expect(occupancy(extent, holdings, [], uses).free).toBe(BigInt(freeFor("").length));
     },
   );
-  fc.assert(property, { seed: testSeed(), numRuns: 300 });
+  await fc.assert(property, { seed: testSeed(), numRuns: 300 });
 });
 
 test("an instance that waits on a device keeps the values that it no longer evaluates", () => {
