@@ -63,7 +63,8 @@ export async function buildWorkflowBundle(options: BuildWorkflowBundleOptions = 
   await mkdir(dirname(outputPath), { recursive: true });
   const partial = `${outputPath}.${process.pid}.partial`;
   try {
-    await writeFile(partial, SHORT_STACKS + code);
+    // The worker reads the SDK's version from the first line.
+    await writeFile(partial, code.replace("\n", `\n${SHORT_STACKS}`));
     await rename(partial, outputPath);
   } finally {
     await rm(partial, { force: true });

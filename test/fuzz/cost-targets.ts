@@ -31,7 +31,7 @@ export function costTarget(name: keyof typeof TARGETS, seed: number) {
     name,
     textOf: (iteration: number): string => generate(new Random(Math.imul(seed, 1_000_003) + iteration)),
     check(text: string): "read" | "refused" {
-      for (const steps = run(text); ; ) {
+      for (const steps = run(text); ;) {
         const [cpu, began] = [process.cpuUsage(), performance.now()];
         const step = steps.next();
         // CPU time includes other threads, and elapsed time other processes.

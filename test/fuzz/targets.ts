@@ -174,13 +174,12 @@ interface DataTargetOptions {
   readonly law: (text: string) => void;
 }
 
-function dataTarget({ name, seed, opaque, words, print, read, law }: DataTargetOptions): FuzzTarget {
+async function dataTarget({ name, seed, opaque, words, print, read, law }: DataTargetOptions): Promise<FuzzTarget> {
   const trees = arbitrarySchema.chain((schema) =>
     arbitraryTree(schema, { origins: ["set", "default"], opaque, nodes: "all" }),
   );
-  const corpus = fc
-    .sample(trees, { seed, numRuns: CORPUS })
-    .map((tree): Origin => ({ text: print(tree), schema: tree.schema }));
+  const samples = await fc.sample(trees, { seed, numRuns: CORPUS });
+  const corpus = samples.map((tree): Origin => ({ text: print(tree), schema: tree.schema }));
   const originOf = (iteration: number): Origin => new Random(seed + iteration).of(corpus);
   return {
     name,

@@ -21,10 +21,10 @@ describePeer("random configurations", missing, () => {
   it.each([
     ["a network", NETWORK_YANG, networkData],
     ["services", SERVICES_YANG, servicesData],
-  ] as const)(`of %s: ${String(DOCUMENTS)} have the verdict of libyang`, (title, yang, documents) => {
-    const cases = fc
-      .sample(documents, { seed: 7950, numRuns: DOCUMENTS })
-      .map((data): VerdictCase => ({ title: "random", rfc: "8", yang, data, verdict: "valid" }));
+  ] as const)(`of %s: ${String(DOCUMENTS)} have the verdict of libyang`, async (title, yang, documents) => {
+    const cases = (await fc.sample(documents, { seed: 7950, numRuns: DOCUMENTS })).map(
+      (data): VerdictCase => ({ title: "random", rfc: "8", yang, data, verdict: "valid" }),
+    );
     const [first] = cases;
     if (first === undefined) throw new Error("no documents");
     const schema = caseSchema(first);

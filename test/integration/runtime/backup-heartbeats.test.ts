@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { msToTs } from "@temporalio/common/lib/time.js";
+import { msToTs } from "@temporalio/common/lib/time";
 import { Worker } from "@temporalio/worker";
 import { expect, onTestFinished, test } from "vitest";
 import { createLogger } from "../../../runtime/logging.ts";

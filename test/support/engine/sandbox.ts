@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { Script } from "node:vm";
 import { TypedSearchAttributes, msToTs } from "@temporalio/common";
 import proto, { type coresdk } from "@temporalio/proto";
-import type { WorkflowCreateOptions } from "@temporalio/worker/lib/workflow/interface.js";
-import { ReusableVMWorkflowCreator } from "@temporalio/worker/lib/workflow/reusable-vm.js";
+import type { WorkflowCreateOptions } from "@temporalio/worker/lib/workflow/interface";
+import { ReusableVMWorkflowCreator } from "@temporalio/worker/lib/workflow/reusable-vm";
 import { workflowBundlePath } from "../../../worker/temporal/workflow-bundle-path.ts";
 
 /** The time that workflows see. A test replaces `now` to make it differ from the server's. */

@@ -1,6 +1,6 @@
 import { noopMetricMeter } from "@temporalio/common";
 import { DefaultLogger } from "@temporalio/worker";
-import { compileWorkerOptions } from "@temporalio/worker/lib/worker-options.js";
+import { compileWorkerOptions } from "@temporalio/worker/lib/worker-options";
 import { expect, test } from "vitest";
 import { UNDER_LOAD } from "../../../worker/roles/workflows.ts";
 
