@@ -1,4 +1,5 @@
 /** An edit of an adopted port reaches one device, and then the files. */
+import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { OriginStatus } from "../../contract/api/system/origins.ts";
 import { type Site, failureOf, startSite } from "../support/pipeline-site.ts";
@@ -227,6 +228,37 @@ test("the table shows drift and unreadable ports, and an edit leaves the drift o
 test("a device without the Interface kind has no table", async () => {
   await site.imported(["plain"]);
   expect(await site.api.get("/devices/plain/ports")).toMatchObject({ unavailable: "no-kind", ports: [] });
+});
+
+test("an instance of a template from a form is pulled, and is refused for an adopted port", async () => {
+  const network = await PortNetwork.adopted(site, "form", "ios");
+  const [first] = network.devices;
+  const resources = [{ kind: "Interface", spec: { name: "${params.port}", description: "from a form" } }];
+  const parameters = { type: "object", properties: { port: { type: "string" } } };
+  await network.write("label.yaml", { kind: "definition", name: "label", version: "1", parameters, resources });
+  await network.putFiles();
+  const submit = (port: string) => {
+    const instance = { kind: "service", name: "labelled", definition: "label", targets: [first], parameters: { port } };
+    const files = [{ name: "form", text: JSON.stringify(instance) }];
+    return site.api.post("/services", { files, fromForm: true, repair: false, mode: "plan" });
+  };
+  expect(JSON.stringify(failureOf(await site.submitted(await submit(DESK))))).toContain("object-has-service");
+  await site.apply(await site.planOf(await submit("Loopback9")));
+  expect(await notInGit(network)).toEqual(["no-file"]);
+  expect(await network.pull()).toContain("+name: labelled");
+  await expectSettled(network);
+});
+
+test("a pull keeps a person's edit that repeats an earlier pull, after the file has been put there and back", async () => {
+  const network = await PortNetwork.adopted(site, "back", "ios");
+  await network.edit(network.devices[0], DESK, { description: "pulled once" });
+  await network.pull();
+  await network.putFiles();
+  network.replaceInFiles("pulled once", "desks back");
+  await network.putFiles();
+  const [file] = network.files().filter((each) => each.endsWith(`${network.devices[0]}.yaml`));
+  writeFileSync(file, readFileSync(file, "utf8").replace("desks back", "pulled once"));
+  expect(await network.pull()).toEqual([]);
 });
 
 // Last, because the site has users afterwards.

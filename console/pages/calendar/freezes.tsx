@@ -2,12 +2,11 @@
 import type { ReactNode } from "react";
 import { Link } from "react-router";
 import type { FreezeEntry } from "../../../contract/api/calendars/views.ts";
-import { useNewPlan } from "../../api/queries.ts";
 import { api } from "../../api/request.ts";
-import { Failure } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
 import { Code } from "../../components/text.tsx";
 import { queryString, useFilter } from "../../components/url-state.ts";
+import { RequestButton } from "../changes/request-button.tsx";
 import { useSession } from "../identity/session.ts";
 import { EntryItem, freezeEntry } from "./entries.tsx";
 
@@ -59,7 +58,6 @@ export function Freezes({
 }
 
 function EndFreeze({ freeze }: { readonly freeze: FreezeEntry }): ReactNode {
-  const end = useNewPlan(() => api.call("POST /v1/freezes/end", { body: { names: [freeze.calendar] } }));
   if (!useMayFreeze()) return null;
   if (freeze.directory !== undefined)
     return (
@@ -69,11 +67,13 @@ function EndFreeze({ freeze }: { readonly freeze: FreezeEntry }): ReactNode {
     );
   if (!freeze.isEndable) return <p className="hint">It can be ended after the earlier freezes of its calendar.</p>;
   return (
-    <>
-      <button type="button" disabled={end.isPending} onClick={() => end.mutate(undefined)}>
-        End this freeze…
-      </button>
-      <Failure error={end.error} />
-    </>
+    <RequestButton
+      label="End this freeze"
+      about="Its devices can be changed again."
+      hasNoWindow
+      send={({ title, comment }) =>
+        api.call("POST /v1/freezes/end", { body: { title, comment, names: [freeze.calendar] } })
+      }
+    />
   );
 }

@@ -9,12 +9,14 @@ import { Failure } from "../../components/feedback.tsx";
 import { Sentence } from "../../components/text.tsx";
 import type { Permissions } from "../propose/checked-request.ts";
 import { RefusalOptions } from "../propose/permission-fields.tsx";
-import { type RequestDetails, RequestFields, requestBody } from "./request-fields.tsx";
+import { LabelFields, type RequestDetails, RequestFields, requestBody } from "./request-fields.tsx";
 
 interface ButtonProps {
   readonly label: string;
   /** What the plan will do. */
   readonly about: string;
+  /** For a change that writes to no device. */
+  readonly hasNoWindow?: boolean;
   readonly send: (options: RequestDetails & Omit<Permissions, "includeDrift">) => Promise<StartedSubmission>;
 }
 
@@ -34,8 +36,15 @@ function showModal(dialog: HTMLDialogElement | null): void {
   if (dialog?.open === false) dialog.showModal();
 }
 
-function RequestDialog({ label, about, send, onClose }: ButtonProps & { readonly onClose: () => void }): ReactNode {
+function RequestDialog({
+  label,
+  about,
+  hasNoWindow,
+  send,
+  onClose,
+}: ButtonProps & { readonly onClose: () => void }): ReactNode {
   const id = useId();
+  const Fields = hasNoWindow === true ? LabelFields : RequestFields;
   const navigate = useNavigate();
   const [details, setDetails] = useState<RequestDetails>({});
   const [permissions, setPermissions] = useState<Permissions>({});
@@ -62,7 +71,7 @@ function RequestDialog({ label, about, send, onClose }: ButtonProps & { readonly
         <p>
           <Sentence>{`${about} You see the plan next, and nothing changes until it is approved.`}</Sentence>
         </p>
-        <RequestFields value={details} onChange={setDetails} />
+        <Fields value={details} onChange={setDetails} />
         <Failure error={submit.error} />
         <RefusalOptions error={submit.error} value={permissions} onChange={setPermissions} />
         <div className="row">

@@ -24,24 +24,30 @@ interface FieldsProps {
 export function RequestFields({ value, onChange }: FieldsProps): ReactNode {
   return (
     <>
-      <div className="form-row">
-        <TextField
-          label="Title"
-          placeholder="Optional: Tenure writes one"
-          maxLength={120}
-          value={value.title ?? ""}
-          onChange={(title) => onChange({ ...value, title })}
-        />
-        <TextField
-          label="Ticket"
-          placeholder="e.g. CHG-1042"
-          maxLength={1000}
-          value={value.comment ?? ""}
-          onChange={(comment) => onChange({ ...value, comment })}
-        />
-      </div>
+      <LabelFields value={value} onChange={onChange} />
       <WindowFields value={value} onChange={(window) => onChange({ ...value, ...window })} />
       <p className="hint">Without a start, the change is applied when it is approved and no calendar holds it back.</p>
     </>
+  );
+}
+
+export function LabelFields({ value, onChange }: FieldsProps): ReactNode {
+  return (
+    <div className="form-row">
+      <TextField
+        label="Title"
+        placeholder="Optional: Tenure writes one"
+        maxLength={120}
+        value={value.title ?? ""}
+        onChange={(title) => onChange({ ...value, title })}
+      />
+      <TextField
+        label="Ticket"
+        placeholder="e.g. CHG-1042"
+        maxLength={1000}
+        value={value.comment ?? ""}
+        onChange={(comment) => onChange({ ...value, comment })}
+      />
+    </div>
   );
 }

@@ -208,6 +208,7 @@ describePeer("console: calendar and new devices", missingChromium, () => {
 
     const freeze = card("Active and coming freezes").getByRole("listitem").filter({ hasText: "stocktaking" });
     await button("End this freeze…", freeze).click();
+    await button("Submit for approval").click();
     await applyOpenedPlan();
     await site.waitForPlan(plans[1].plan);
     expect(mtuOn(ordinary)).toBe("9000");

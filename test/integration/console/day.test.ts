@@ -154,6 +154,8 @@ describePeer("a day in the console", missingChromium, () => {
     expect(await link(pages.viewer1, "Propose a change").count()).toBe(0);
     expect(await offers(pages.local1, "east1")).toBe(false);
     expect(await offers(pages.local1, "west1")).toBe(true);
+    await pages.local1.goto("services/vlan-10/edit");
+    await pages.local1.getByText("You need the operator role on all devices").waitFor();
     await pages.local1.goto("devices");
     expect(await field(pages.local1, "Select west1").isEnabled()).toBe(true);
     expect(await field(pages.local1, "Select east1").isEnabled()).toBe(false);
