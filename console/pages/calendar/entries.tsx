@@ -25,7 +25,7 @@ export interface Entry extends NamedDevices, Bounds {
 }
 
 export const TONES = { Freeze: "bad", Change: "busy", Window: "good" } as const;
-const SHOWN_DEVICES = 6;
+const SHOWN_DEVICES = 3;
 
 export function entriesOf({ freezes, changes, windows }: CalendarPeriod, zone: string): readonly Entry[] {
   return [

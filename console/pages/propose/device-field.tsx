@@ -94,7 +94,7 @@ function Resolved({ targets: { devices, problem } }: Pick<FieldProps, "targets">
   if (devices.length === 0) return "Names with commas between them, or a selector of labels.";
   return (
     <>
-      {counted(devices.length, "device")}: <Links to="devices" names={devices.map(({ name }) => name)} />
+      {counted(devices.length, "device")}: <Links to="devices" names={devices.map(({ name }) => name)} most={4} />
     </>
   );
 }

@@ -6,7 +6,7 @@ import { counted } from "../../../plan/text/value-text.ts";
 import { useRoute } from "../../api/queries.ts";
 import { Loaded } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
-import { Code, Sentence, Time } from "../../components/text.tsx";
+import { Sentence, Time } from "../../components/text.tsx";
 
 /** A device that has at least one version. */
 export interface Recorded {
@@ -22,14 +22,14 @@ export function recordedOf(device: DeviceDetail): Recorded | undefined {
 
 /** The device's details leave a damaged history out. The list of versions reports it as an error. */
 export function NeverRead({ device }: { readonly device: DeviceDetail }): ReactNode {
-  const command = device.sync.kind === "not-imported" ? "import" : "drift";
+  const action = device.sync.kind === "not-imported" ? "Import the configuration" : "Check for drift";
   return (
     <Card title="Running configuration">
       <Loaded query={useRoute("GET /v1/devices/:device/running/versions", { params: { device: device.id } })}>
         {() => (
           <p className="empty">
-            No read of this device has been recorded, so its running configuration is unknown. To read it, run{" "}
-            <Code>{`tenure ${command} ${device.name}`}</Code>
+            No read of this device has been recorded, so its running configuration is unknown. An operator can read it
+            with “{action}”.
           </p>
         )}
       </Loaded>
