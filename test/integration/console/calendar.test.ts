@@ -241,6 +241,7 @@ describePeer("console: calendar and new devices", missingChromium, () => {
       /Propose a freeze|End this freeze|Grant an exception/u,
     );
     await link("Devices").click();
+    await page.getByRole("heading", { name: "Devices", exact: true }).waitFor();
     await link("new1").waitFor();
     expect(await link("Add a device").count()).toBe(0);
     for (const address of ["add-device", "calendar/freeze"]) {

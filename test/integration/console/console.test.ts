@@ -252,6 +252,7 @@ describePeer("console", missingChromium, () => {
     await expectStatus("cancelled");
 
     await link("Devices").click();
+    await page.getByRole("heading", { name: "Devices", exact: true }).waitFor();
     await link("border1").waitFor();
     await expectAccessible("devices");
     await button("Accept…", page.getByRole("group", { name: "Drift on border1" })).click();

@@ -109,6 +109,7 @@ describePeer("a day in the console", missingChromium, () => {
     const { operator1: author, approver1: approver } = pages;
     const before = configurations();
     await link(author, "Devices").click();
+    await author.getByRole("heading", { name: "Devices", exact: true }).waitFor();
     await link(author, "east1").click();
     await link(author, "Ports").click();
     await button(author, `Edit ${DESK}`).click();
