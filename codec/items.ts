@@ -24,12 +24,7 @@ import { type BuiltInType, type Value, plainValue, valuesEqual } from "../model/
 import { appendTo, getOrCreate } from "../model/grouped.ts";
 
 export type ItemDiagnosticCode =
-  | "item-path"
-  | "item-kind"
-  | "item-value"
-  | "item-duplicate"
-  | "item-without-parent"
-  | "item-order";
+  "item-path" | "item-kind" | "item-value" | "item-duplicate" | "item-without-parent" | "item-order";
 
 /**
  * One item for each node that exists by itself, parents first, in document order; one `order` item behind the entries'

@@ -129,8 +129,7 @@ export interface ReportedFacts extends Partial<DeviceFacts> {
 }
 
 export type SaveResult =
-  | { readonly kind: "saved" }
-  | { readonly kind: "failed" | "disabled" | "unsupported"; readonly message: string };
+  { readonly kind: "saved" } | { readonly kind: "failed" | "disabled" | "unsupported"; readonly message: string };
 
 export interface DeviceProgress extends TransactionDevice, DeviceFacts {
   readonly commitClass: CommitClass;

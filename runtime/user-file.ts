@@ -58,7 +58,7 @@ export async function readUserBytes(path: string, limit: InputLimit): Promise<Bu
   try {
     bytes.expect((await file.stat()).size);
     const piece = Buffer.allocUnsafeSlow(PIECE_BYTES);
-    for (let length; (length = (await file.read(piece, 0, PIECE_BYTES)).bytesRead) > 0; )
+    for (let length; (length = (await file.read(piece, 0, PIECE_BYTES)).bytesRead) > 0;)
       bytes.add(piece.subarray(0, length));
     return bytes.all;
   } finally {
@@ -73,7 +73,7 @@ export function readUserBytesSync(path: string, limit: InputLimit): Buffer {
   const file = openSync(path, "r");
   try {
     bytes.expect(fstatSync(file).size);
-    for (let length; (length = readSync(file, SHARED_PIECE)) > 0; ) bytes.add(SHARED_PIECE.subarray(0, length));
+    for (let length; (length = readSync(file, SHARED_PIECE)) > 0;) bytes.add(SHARED_PIECE.subarray(0, length));
     return bytes.all;
   } finally {
     closeSync(file);

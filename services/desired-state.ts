@@ -121,8 +121,7 @@ export interface Inconsistency extends Pick<ServiceLink, "absent" | "insert"> {
 }
 
 export type ServiceStatus =
-  | { readonly kind: "consistent" }
-  | { readonly kind: "inconsistent"; readonly because: readonly Inconsistency[] };
+  { readonly kind: "consistent" } | { readonly kind: "inconsistent"; readonly because: readonly Inconsistency[] };
 
 /** A definition document as stored: canonical JSON text of the document, and where its current form came in. */
 export interface DefinitionState {

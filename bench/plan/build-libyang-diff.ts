@@ -3,8 +3,7 @@ import { fileURLToPath } from "node:url";
 import { runProgram } from "../measure.ts";
 
 export type Built =
-  | { readonly kind: "built"; readonly program: string }
-  | { readonly kind: "missing"; readonly reason: string };
+  { readonly kind: "built"; readonly program: string } | { readonly kind: "missing"; readonly reason: string };
 
 /** Compiles `libyang-diff.c` into the folder with what the system has; where it has not all, says what to install. */
 export async function buildLibyangDiff(folder: string): Promise<Built> {

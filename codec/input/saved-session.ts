@@ -71,7 +71,7 @@ function joinChunks(text: string): readonly string[] | undefined {
   const decode = (from: number, to?: number): string => new TextDecoder().decode(bytes.subarray(from, to));
   const messages: string[] = [];
   let chunks: string[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const [header, size] = /^\s*#(#|\d+)\n/u.exec(decode(at, at + 32)) ?? [];
     if (header === undefined) return chunks.length > 0 || decode(at).includes("<") ? undefined : messages;
     at += header.length;

@@ -25,8 +25,7 @@ export interface XmlError {
 }
 
 export type XmlResult<T> =
-  | { readonly kind: "ok"; readonly value: T }
-  | { readonly kind: "failed"; readonly error: XmlError };
+  { readonly kind: "ok"; readonly value: T } | { readonly kind: "failed"; readonly error: XmlError };
 
 /** One line for a person: position first, where there is one. */
 export function describeXmlError(error: XmlError): string {
@@ -36,12 +35,7 @@ export function describeXmlError(error: XmlError): string {
 }
 
 export type XmlDiagnosticCode =
-  | "not-utf8"
-  | "xml-syntax"
-  | "xml-doctype"
-  | "xml-encoding"
-  | "xml-limit"
-  | "xml-not-writable";
+  "not-utf8" | "xml-syntax" | "xml-doctype" | "xml-encoding" | "xml-limit" | "xml-not-writable";
 
 const diagnosticCodes: Readonly<Record<XmlErrorCode, XmlDiagnosticCode>> = {
   NotUtf8: "not-utf8",

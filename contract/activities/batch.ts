@@ -18,8 +18,7 @@ export interface CallFailure {
 }
 
 export type CallResult =
-  | { readonly id: number; readonly value?: unknown }
-  | { readonly id: number; readonly failure: CallFailure };
+  { readonly id: number; readonly value?: unknown } | { readonly id: number; readonly failure: CallFailure };
 
 /** Carries results to the workflow while other calls of the batch are still running. */
 export const BATCH_RESULTS_SIGNAL = "batchResults";

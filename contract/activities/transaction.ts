@@ -102,8 +102,7 @@ export interface Objections {
 }
 
 export type CommitResult =
-  | { readonly kind: "committed"; readonly revision: number }
-  | ({ readonly kind: "stale" } & Objections);
+  { readonly kind: "committed"; readonly revision: number } | ({ readonly kind: "stale" } & Objections);
 
 export type BaseVerdict =
   /** `serverTime` is given to a transaction, in epoch milliseconds. Releases up to 0.15 omit it. */

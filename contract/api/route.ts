@@ -13,15 +13,7 @@ import type { Role } from "./protocol.ts";
  * - `filtered`: the handler changes nothing, and leaves out what the scope does not cover.
  */
 export type RouteScope =
-  | "device"
-  | "metadata"
-  | "devices"
-  | "service"
-  | "services"
-  | "plan"
-  | "watch"
-  | "compiled"
-  | "filtered";
+  "device" | "metadata" | "devices" | "service" | "services" | "plan" | "watch" | "compiled" | "filtered";
 
 export interface RouteDeclaration {
   /** With a list, any one of the roles is enough. `public` needs no credential, `worker` the workers' credential. */

@@ -49,7 +49,7 @@ function cutting(converter: PayloadConverter): PayloadConverter {
       const whole = fitting(() => converter.toPayload(value, context, hint));
       if (whole !== undefined) return whole;
       const details = diagnosticsOf(value);
-      for (let kept = details?.diagnostics.length ?? 0; details !== undefined && kept > 0; ) {
+      for (let kept = details?.diagnostics.length ?? 0; details !== undefined && kept > 0;) {
         kept = Math.floor(kept / 2);
         const shorter: FailureDetails = {
           ...details,

@@ -48,7 +48,7 @@ export class AuditSegments {
 
   /** `visit` is called for each entry once it is durable. */
   async append(entries: readonly Omit<AuditEntry, "id">[], visit: (entry: AuditEntry) => void): Promise<void> {
-    for (let from = 0; from < entries.length; ) {
+    for (let from = 0; from < entries.length;) {
       const log = await this.#writable();
       const batch = entries
         .slice(from, from + SEGMENT_ENTRIES - this.#newest.length)

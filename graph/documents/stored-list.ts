@@ -35,7 +35,7 @@ export async function appendToList<Item>(
 export async function loadList<Item>({ documents }: ListStore, list: List<Item>): Promise<readonly Item[]> {
   if (!isStored(list)) return list;
   const parts: (readonly Item[])[] = [];
-  for (let digest: string | undefined = list.document; digest !== undefined; ) {
+  for (let digest: string | undefined = list.document; digest !== undefined;) {
     const part: ListDocument<Item> = await readFormat((each) => documents.getText(each), digest, FORMAT);
     parts.unshift(part.items);
     digest = part.previous;
@@ -52,7 +52,7 @@ export async function loadPage<Item>(
   if (!isStored(list)) return list.slice(from, from + count);
   const parts: (readonly Item[])[] = [];
   let end = list.length;
-  for (let digest: string | undefined = list.document; digest !== undefined && end > from; ) {
+  for (let digest: string | undefined = list.document; digest !== undefined && end > from;) {
     const part: ListDocument<Item> = await sharedDocument((each) => documents.getText(each), digest);
     requireFormat(part, digest, FORMAT);
     end -= part.items.length;

@@ -58,9 +58,7 @@ export interface DeviceRecord {
 }
 
 type HostKeySetting =
-  | { readonly kind: "pinned"; readonly sha256: string }
-  | { readonly kind: "accept-new" }
-  | { readonly kind: "unknown" };
+  { readonly kind: "pinned"; readonly sha256: string } | { readonly kind: "accept-new" } | { readonly kind: "unknown" };
 
 interface JumpHostSettings {
   readonly host: string;

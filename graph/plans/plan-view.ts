@@ -19,8 +19,7 @@ export interface PlanView {
 }
 
 export type ApprovalView =
-  | ({ readonly kind: "approval" } & ApprovalEntry & Recorded)
-  | ({ readonly kind: "refusal" } & RefusalEntry & Recorded);
+  ({ readonly kind: "approval" } & ApprovalEntry & Recorded) | ({ readonly kind: "refusal" } & RefusalEntry & Recorded);
 
 /** Snapshots of releases up to 0.14 lack the record numbers of plans. In those releases, times never ran backwards. */
 export const UNNUMBERED = 0;

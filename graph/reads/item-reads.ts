@@ -76,7 +76,7 @@ export function createItemReads(
   ): AsyncGenerator<NodeVersion> {
     const chain = versionsOf(itemId(device, path));
     let row = await chain.next();
-    for (let revision = until; revision > 0; ) {
+    for (let revision = until; revision > 0;) {
       while (row.done !== true && Number(row.value["valid_from"]) > revision) row = await chain.next();
       const baseline = baselines.at(device, revision);
       const [version] =

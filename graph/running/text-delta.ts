@@ -34,7 +34,7 @@ function middlePieces(before: string, text: string, range: { readonly start: num
   }
   const pieces: Delta[number][] = [];
   let covered = 0;
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const offset = offsets.get(part(text, at, KEY_LENGTH));
     const length = offset === undefined ? 0 : matchLength(before, offset, text, at);
     if (offset === undefined || length === 0) {

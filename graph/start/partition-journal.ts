@@ -24,8 +24,7 @@ type RevisionRecord = Extract<JournalRecord, { readonly kind: "revision" }>;
 
 /** A device's part of the snapshot or of a revision. Without `body`, the revision writes no other device. */
 type DevicePart =
-  | { readonly changes: readonly Change[] }
-  | { readonly record: RevisionRecord; readonly body?: StoredBody };
+  { readonly changes: readonly Change[] } | { readonly record: RevisionRecord; readonly body?: StoredBody };
 type DeviceHistory = (() => Promise<DevicePart>)[];
 
 export interface PartitionedJournal {

@@ -66,8 +66,7 @@ export function parsePattern(pattern: string): ParsedPattern {
 }
 
 type Escaped =
-  | { readonly kind: "set"; readonly set: CharacterSet }
-  | { readonly kind: "character"; readonly character: string };
+  { readonly kind: "set"; readonly set: CharacterSet } | { readonly kind: "character"; readonly character: string };
 
 /** Unwinds the reader; never leaves this file. */
 class Stop extends Error {
@@ -137,7 +136,7 @@ class PatternReader {
 
   #branch(): PatternNode {
     const parts: PatternNode[] = [];
-    for (let character = this.#peek(); character !== undefined && character !== "|" && character !== ")"; ) {
+    for (let character = this.#peek(); character !== undefined && character !== "|" && character !== ")";) {
       parts.push(this.#quantified(this.#atom()));
       character = this.#peek();
     }

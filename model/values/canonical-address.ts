@@ -117,7 +117,7 @@ function clearHostBits(parts: readonly number[], length: number, width: number):
 /** Four octets in a part of a text. */
 export function parseIpv4(text: string, start: number, end: number): readonly number[] | undefined {
   const octets: number[] = [];
-  for (let at = start; octets.length < 4; ) {
+  for (let at = start; octets.length < 4;) {
     const dot = text.indexOf(".", at);
     const stop = octets.length === 3 ? end : dot;
     const octet = stop < 0 || stop > end || stop - at > 3 ? undefined : decimal(text, at, stop);

@@ -24,7 +24,7 @@ export class Heap<T> {
     const last = values.pop();
     if (values.length === 0 || last === undefined) return top;
     values[0] = last;
-    for (let at = 0; ; ) {
+    for (let at = 0; ;) {
       let least = at;
       for (const below of [2 * at + 1, 2 * at + 2])
         if (below < values.length && this.#isBefore(below, least)) least = below;

@@ -70,7 +70,7 @@ export class ServerGroup {
     if (only !== undefined && second === undefined) return exchange.send(only, AbortSignal.timeout(exchange.timeoutMs));
     let declined: { readonly reply: Reply } | undefined;
     let failure: unknown;
-    for (let untried = this.#addresses; untried.length > 0; ) {
+    for (let untried = this.#addresses; untried.length > 0;) {
       const server = await this.#choose(untried).catch((error: unknown) => void (failure ??= error));
       if (server === undefined) break;
       untried = untried.filter((address) => address !== server.address);

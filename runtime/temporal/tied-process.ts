@@ -17,8 +17,7 @@ export interface TiedProcess {
 }
 
 export type ProcessEnd =
-  | { readonly kind: "exit"; readonly code: number }
-  | { readonly kind: "signal"; readonly signal: NodeJS.Signals };
+  { readonly kind: "exit"; readonly code: number } | { readonly kind: "signal"; readonly signal: NodeJS.Signals };
 
 export interface StartTiedProcessOptions {
   /** Called with each piece of output as it comes. */

@@ -31,8 +31,7 @@ export type CelProgram = (
   calls?: AllocateCalls,
 ) => CelOutcome;
 export type CelOutcome =
-  | { readonly kind: "value"; readonly value: unknown }
-  | { readonly kind: "problem"; readonly problem: CelProblem };
+  { readonly kind: "value"; readonly value: unknown } | { readonly kind: "problem"; readonly problem: CelProblem };
 
 const METHODS: ReadonlySet<string> = new Set([
   ...LOOPS,

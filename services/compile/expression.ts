@@ -14,11 +14,7 @@ import type { DeviceMetadata } from "../../model/device-metadata.ts";
 import { SUGGESTION_STEPS } from "../cost/work-budget.ts";
 
 export type ExpressionDiagnosticCode =
-  | "expression-syntax"
-  | "expression-name"
-  | "expression-value"
-  | "expression-limit"
-  | "template-syntax";
+  "expression-syntax" | "expression-name" | "expression-value" | "expression-limit" | "template-syntax";
 
 const CODES = {
   syntax: "expression-syntax",

@@ -59,7 +59,7 @@ function withOrigins({ items, sources }: Translation, earlier: DesiredDevice): M
   const oldestBelow = new Map<string, DesiredItem>();
   for (const path of items.keys()) {
     const origin = ownOrigin(path);
-    for (let at = path; origin !== undefined && at !== "/"; ) {
+    for (let at = path; origin !== undefined && at !== "/";) {
       at = parentPathText(at);
       if (origin.since >= (oldestBelow.get(at)?.since ?? Infinity)) break;
       oldestBelow.set(at, { ...origin, retained: false });

@@ -53,11 +53,7 @@ import { calendarDefinition } from "./calendars/calendar-document.ts";
 import { calendarSchema } from "./calendars/calendar-schema.ts";
 
 export type DocumentDiagnosticCode =
-  | "document-kind"
-  | "document-field"
-  | "document-value"
-  | "document-duplicate-name"
-  | "document-limit";
+  "document-kind" | "document-field" | "document-value" | "document-duplicate-name" | "document-limit";
 
 /**
  * Reads every document of one text (YAML, or JSON as its subset): `definition` and `service` documents, told apart by

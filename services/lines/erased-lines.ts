@@ -39,7 +39,7 @@ export function restoreErasedLines(
   let open = last.flatMap((link) => (link.erased ?? []).map((line): Erasure => ({ link, line })));
   const restorer = new Restorer(dialect, draft, explain);
   // One line may need another, such as its block.
-  for (let before = Infinity; open.length < before; ) {
+  for (let before = Infinity; open.length < before;) {
     before = open.length;
     open = open.filter((each) => !restorer.restore(each));
   }

@@ -3,12 +3,7 @@ import type { Allocation } from "../instance-details.ts";
 import type { Extent } from "./extent.ts";
 
 export type PoolDiagnosticCode =
-  | "unknown-pool"
-  | "pool-exhausted"
-  | "pool-overlap"
-  | "pool-in-use"
-  | "pool-path"
-  | "pool-value";
+  "unknown-pool" | "pool-exhausted" | "pool-overlap" | "pool-in-use" | "pool-path" | "pool-value";
 
 export interface Pool {
   readonly name: string;

@@ -62,7 +62,7 @@ export async function linksElsewhere(
   const near = new Set<DeviceId>(state.devices.keys());
   const links: ServiceLink[] = [];
   let rest = await store.services();
-  for (let before = -1; before !== rest.length; ) {
+  for (let before = -1; before !== rest.length;) {
     before = rest.length;
     const reached = rest.filter(({ targets }) => targets.some((id) => near.has(id)));
     rest = rest.filter((each) => !reached.includes(each));

@@ -144,7 +144,7 @@ function* inOrder(
       compareNative(a, b) ||
       compareText(a.service, b.service),
   );
-  for (let isLastPass = false; open.length > 0; ) {
+  for (let isLastPass = false; open.length > 0;) {
     const deferred: ExpandedResource[] = [];
     const awaited = new Set<string>();
     const leaders = new Set<string | undefined>();

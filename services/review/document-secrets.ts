@@ -96,7 +96,7 @@ export function secretParameters(documents: readonly unknown[], isSecret: Secret
     const lists = loops.map(({ expression }) => ({ template: `\${${expression}}`, for: loops }));
     return [...all, ...lists].filter(({ template }) => MAP_LITERAL.test(template));
   });
-  for (let names = secretNames(direct); ; ) {
+  for (let names = secretNames(direct); ;) {
     const passed = entries("definitions").flatMap((nested) =>
       sourcesOf(nested, (visit) => mapScalars(member(nested, "parameters"), visit), isAmong(names)),
     );

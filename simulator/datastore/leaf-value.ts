@@ -6,8 +6,7 @@ import type { AnydataNode } from "../../model/tree.ts";
 import type { PlainValue } from "../../model/value.ts";
 
 export type ReadValue =
-  | { readonly kind: "ok"; readonly value: PlainValue }
-  | { readonly kind: "error"; readonly message: string };
+  { readonly kind: "ok"; readonly value: PlainValue } | { readonly kind: "error"; readonly message: string };
 
 /** The value of a leaf element; prefixes in it are those in scope of the element. The message quotes no string: it may be a secret. */
 export function readLeafValue(schema: Schema, type: TypeSchema, element: XmlElement): ReadValue {

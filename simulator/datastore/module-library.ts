@@ -76,8 +76,7 @@ export function moduleLibrary(
 }
 
 export type FoundText =
-  | { readonly kind: "ok"; readonly text: string }
-  | { readonly kind: "error"; readonly error: RpcError };
+  { readonly kind: "ok"; readonly text: string } | { readonly kind: "error"; readonly error: RpcError };
 
 /** The text for a get-schema; without a version the one there is, and an error where there are several (RFC 6022, section 3.1). */
 export function findModuleText(library: ModuleLibrary, identifier: string, version: string | undefined): FoundText {

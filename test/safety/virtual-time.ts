@@ -51,7 +51,7 @@ export async function inVirtualTime<T>(load: Load, work: () => Promise<T>): Prom
     const result = work();
     const end = (): void => void (seen.ended = true);
     result.then(end, end);
-    for (let quiet = 0; !seen.ended; ) {
+    for (let quiet = 0; !seen.ended;) {
       const { events } = seen;
       const isPatient = load.isBusy() || (load.isWaiting() && quiet < QUIET_POLLS) || vi.getTimerCount() === 0;
       if (isPatient) await realPause(1);

@@ -45,15 +45,7 @@ export function timeless({ goals, links, services, definitions }: Shown): unknow
 }
 
 export type Outcome =
-  | "put"
-  | "override"
-  | "circle"
-  | "remove"
-  | "import"
-  | "rollback"
-  | "refused"
-  | "prune"
-  | "nothing";
+  "put" | "override" | "circle" | "remove" | "import" | "rollback" | "refused" | "prune" | "nothing";
 
 export class GraphHistory {
   readonly shown = new Map<number, Shown>();

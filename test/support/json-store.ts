@@ -13,8 +13,7 @@ export interface JsonStep {
 
 /** Where an entry of a user-ordered list goes. */
 export type JsonPlace =
-  | { readonly where: "first" | "last" }
-  | { readonly where: "before" | "after"; readonly keys: readonly string[] };
+  { readonly where: "first" | "last" } | { readonly where: "before" | "after"; readonly keys: readonly string[] };
 
 /** Children by `module:name`: an object for a container, an array for a list or leaf-list, else the value as it stands. */
 export type Content = Map<string, Item>;

@@ -52,8 +52,7 @@ export const DEFAULT_MODULES: readonly string[] = [
 ];
 
 export type NetconfdAvailability =
-  | { readonly kind: "available" }
-  | { readonly kind: "unavailable"; readonly reason: string };
+  { readonly kind: "available" } | { readonly kind: "unavailable"; readonly reason: string };
 
 /** How the server begins: empty, or with a separate startup datastore that holds `content` (the children of `config`). */
 export type NetconfdStartup = { readonly kind: "none" } | { readonly kind: "datastore"; readonly content: string };
@@ -303,9 +302,7 @@ function spawnTied({ command, folder, log }: Spawn): ChildProcess {
 }
 
 type Greeting =
-  | { readonly kind: "hello" }
-  | { readonly kind: "port-taken" }
-  | { readonly kind: "failed"; readonly reason: string };
+  { readonly kind: "hello" } | { readonly kind: "port-taken" } | { readonly kind: "failed"; readonly reason: string };
 
 interface Waiting {
   readonly port: number;

@@ -137,7 +137,7 @@ export class OwnershipModel {
       return relation === "depends" && owners.length > 0 && !met;
     };
     const names = new Set(this.links.map((link) => link.service));
-    for (let size = -1; size !== firm.size; ) {
+    for (let size = -1; size !== firm.size;) {
       size = firm.size;
       for (const name of names) if (!this.links.some((link) => link.service === name && isOpen(link))) firm.add(name);
     }
@@ -164,7 +164,7 @@ export class OwnershipModel {
       isKept(at) ||
       below(at).some((place) => staying.has(place) || (hasNode(at) && !vanishes(place))) ||
       referrers(at).some((place) => !vanishes(place));
-    for (let size = -1; size !== staying.size; ) {
+    for (let size = -1; size !== staying.size;) {
       size = staying.size;
       for (const place of going) if (stays(place) && going.delete(place)) staying.add(place);
     }

@@ -16,8 +16,7 @@ export function missingYanglintProgram(): string | undefined {
 }
 
 export type YanglintAnswer =
-  | { readonly kind: "accepts"; readonly output: string }
-  | { readonly kind: "refuses"; readonly message: string };
+  { readonly kind: "accepts"; readonly output: string } | { readonly kind: "refuses"; readonly message: string };
 
 /**
  * Loads all modules among the sources and implements them, with all their features; with `arguments` before the files.

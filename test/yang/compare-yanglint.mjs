@@ -67,7 +67,7 @@ function loadable(set, folder) {
       throw new Error(`yanglint fails on the set ${set.name}, and does not say by which module:\n${answer.stderr}`);
     const reason = /libyang err : (.*)/.exec(answer.stderr)?.[1] ?? "no reason given";
     const out = new Set([root, asked]);
-    for (let size = 0; size < out.size; ) {
+    for (let size = 0; size < out.size;) {
       size = out.size;
       for (const { name } of loaded) if ([...out].some((each) => imports(texts.get(name) ?? "", each))) out.add(name);
     }

@@ -84,7 +84,7 @@ function requireSameBuild(server: WorkerSettings): void {
 }
 
 async function awaitSettings({ logger }: RoleContext, link: ServerLink): Promise<WorkerSettings> {
-  for (let reported = ""; ; ) {
+  for (let reported = ""; ;) {
     try {
       return await fetchSettings(link);
     } catch (error) {

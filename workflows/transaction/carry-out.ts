@@ -143,7 +143,7 @@ async function followUp(
   const timerEndsAt = workflowNow() + state.input.timing.confirmWindowMs;
   const bookkeeping: Promise<void>[] = [];
   let open: readonly Open[] = batch.map((run) => ({ run, timerEndsAt, dueAt: 0, quarantined: false }));
-  for (let asked = open, results = first, { wakeUps } = state; ; ) {
+  for (let asked = open, results = first, { wakeUps } = state; ;) {
     const { again, released } = digest(resolving, asked, results);
     const unsaved = asked.filter((_, index) => results[index]?.kind === "resolved" && results[index].saveFailed);
     // In order, so that a quarantine is never recorded after the outcome that ends it.

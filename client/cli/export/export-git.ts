@@ -133,7 +133,7 @@ async function newVersions(
   if (latest === undefined || !isNew(latest)) return [];
   const found = [latest];
   try {
-    for (let to = latest.version - 1; to > 0; ) {
+    for (let to = latest.version - 1; to > 0;) {
       // A page ends at the exported version, because older ones may be damaged. A restored server uses numbers again.
       const query = { to, limit: Math.min(PAGE_VERSIONS, Math.max(1, to - exported.version)) };
       const { rows } = await session.api.call("GET /v1/devices/:device/running/versions", {

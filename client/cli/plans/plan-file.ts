@@ -42,7 +42,7 @@ async function readDocuments(
   const own = await readChange(digest, read, unknown);
   const { procedure } = own.header;
   const previews = new Map<string, StepDocuments>();
-  for (const unread = procedure ? [...previewDigests(procedure)] : []; unread.length > 0; ) {
+  for (const unread = procedure ? [...previewDigests(procedure)] : []; unread.length > 0;) {
     const batch = unread.splice(0, PARALLEL_READS);
     await Promise.all(batch.map(async (each) => previews.set(each, await readChange(each, read, unknown))));
   }
@@ -53,7 +53,7 @@ async function readDocuments(
 async function readChange(digest: string, read: ReadText, unknown: Set<string>): Promise<StepDocuments> {
   const header = verified(parseHeaderDocument, digest, await read(digest), unknown);
   const sections: PlanSection[] = [];
-  for (const unread = Object.values(header.sections); unread.length > 0; ) {
+  for (const unread = Object.values(header.sections); unread.length > 0;) {
     const batch = unread.splice(0, PARALLEL_READS);
     sections.push(
       ...(await Promise.all(

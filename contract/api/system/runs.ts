@@ -11,8 +11,7 @@ export function runView<Result extends z.ZodType>(result: Result) {
   return z.discriminatedUnion("kind", [running, completed.extend({ result }), failed]);
 }
 export type RunView<Result> =
-  | Output<typeof running | typeof failed>
-  | (Output<typeof completed> & { readonly result: Result });
+  Output<typeof running | typeof failed> | (Output<typeof completed> & { readonly result: Result });
 
 /** Without `runKind`, a generated client could not tell an import from a drift check if every device failed. */
 function completedRun<Kind extends RunKind>(kind: Kind, id: string) {

@@ -111,7 +111,7 @@ export function storedFiles(database: Database, leadership?: Leadership): Stored
   }
 
   async function* entries(folder: string): AsyncGenerator<ListedEntry> {
-    for (let after: string | undefined = ""; after !== undefined; ) {
+    for (let after: string | undefined = ""; after !== undefined;) {
       const page: readonly ListedEntry[] = await select<ListedEntry>(
         `SELECT substr(path, length($1::text) + 2) AS name, last.* FROM tenure_chunks AS file, LATERAL (${lastChunk("file.path")}) AS last
          WHERE path > $1 || '/' || $2 AND path < $1 || '0' AND position = 0 ORDER BY path LIMIT ${String(PAGE_FILES)}`,

@@ -34,7 +34,7 @@ export function stepPossible(from: PossibleNodes, axis: XPathAxis, test: Element
     case "ancestor-or-self": {
       const found = new Set<PossibleNode>(axis === "ancestor" ? [] : from);
       for (const each of from) {
-        for (let at: PossibleNode | "outside" | undefined = each; at !== undefined; ) {
+        for (let at: PossibleNode | "outside" | undefined = each; at !== undefined;) {
           at = parentOf(at, schema);
           if (at === "outside") return "any";
           if (at !== undefined) found.add(at);

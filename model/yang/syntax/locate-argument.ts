@@ -53,7 +53,7 @@ function readArgument(text: string, afterKeyword: number): readonly Placed[] {
   const mark = text[start];
   if (mark !== '"' && mark !== "'") return slice(text, start, skip(WORD, text, start));
   const placed: Placed[] = [];
-  for (let at = start; ; ) {
+  for (let at = start; ;) {
     const end = endOfQuoted(text, at);
     const raw = slice(text, at + 1, end);
     for (const each of text[at] === '"' ? unescape(withoutLayout(raw, widthBefore(text, at) + 1)) : raw)

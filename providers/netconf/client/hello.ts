@@ -16,8 +16,7 @@ export type Hello =
   | { readonly kind: "client"; readonly capabilities: readonly string[] };
 
 export type HelloResult =
-  | { readonly kind: "ok"; readonly hello: Hello }
-  | { readonly kind: "malformed"; readonly reason: string };
+  { readonly kind: "ok"; readonly hello: Hello } | { readonly kind: "malformed"; readonly reason: string };
 
 /** The hello element of either side (RFC 6241, 8.1). */
 export function formatHello(hello: Hello): XmlElement {

@@ -38,7 +38,7 @@ export function revertFinder({ history, store, caches }: DocumentSources): Rever
   return async (name, origin) => {
     const first = (await history.prunedAt())?.revision ?? 0;
     let known: KnownRevert | undefined;
-    for (let at: number | undefined; at === undefined || at >= first; ) {
+    for (let at: number | undefined; at === undefined || at >= first;) {
       const revision = at;
       const last = revision === 0 ? undefined : (await getOrCreate(versions, at, () => servicesAt(revision))).get(name);
       const written =

@@ -78,7 +78,7 @@ async function devicesWritten(
   { after, upTo }: { readonly after: number; readonly upTo: number },
 ): Promise<readonly DeviceId[]> {
   const written = new Set<DeviceId>();
-  for (let to = upTo; to > after; ) {
+  for (let to = upTo; to > after;) {
     const page = await store.revisions({ from: after + 1, to });
     for (const revision of page) for (const device of revision.devices) written.add(device);
     to = (page.at(-1)?.revision ?? after + 1) - 1;

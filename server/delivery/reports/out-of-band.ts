@@ -11,12 +11,7 @@ import type { ServerContext } from "../../inventory/server-context.ts";
 import { type Period, isWithin } from "./period.ts";
 
 export type DeviceGap =
-  | "versions-expired"
-  | "versions-damaged"
-  | "reads-missed"
-  | "not-read"
-  | "old-read"
-  | "found-later";
+  "versions-expired" | "versions-damaged" | "reads-missed" | "not-read" | "old-read" | "found-later";
 
 export interface DeviceChanges {
   readonly name: string;

@@ -47,7 +47,7 @@ export class DeviceHistory {
     const { store } = this.#context;
     const oldest = (await store.prunedAt())?.revision ?? 0;
     const puts: number[] = [];
-    for (let revision = await store.currentRevision(); revision > oldest; ) {
+    for (let revision = await store.currentRevision(); revision > oldest;) {
       const put = (await store.definitions({ revision })).find(({ name }) => name === definition)?.revision;
       if (put === undefined) break;
       puts.push(put);

@@ -20,8 +20,7 @@ export interface DeviceMembers {
 }
 
 export type Origin =
-  | { readonly revision: number }
-  | { readonly reason: "pruned" | "limit" | "not-evaluated"; readonly since: number };
+  { readonly revision: number } | { readonly reason: "pruned" | "limit" | "not-evaluated"; readonly since: number };
 
 export interface Trace {
   readonly revision: number;

@@ -91,7 +91,7 @@ export async function diffRevisions(context: ServerContext, { from, to }: Span, 
 async function writtenBetween(store: GraphStore, { from, to }: Span): Promise<readonly string[]> {
   const [oldest, newest] = [Math.min(from, to), Math.max(from, to)];
   const written = new Set<string>();
-  for (let last = newest; last > oldest; ) {
+  for (let last = newest; last > oldest;) {
     const page = await store.revisions({ from: oldest + 1, to: last });
     for (const revision of page) for (const device of revision.devices) written.add(device);
     last = (page.at(-1)?.revision ?? oldest + 1) - 1;

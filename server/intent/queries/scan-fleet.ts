@@ -85,7 +85,7 @@ export async function* scanFleet(
     return;
   }
   const learned = new Map<NodeReader, SchemaPaths>();
-  for (let start = 0, size = FIRST_BATCH; start < devices.length; ) {
+  for (let start = 0, size = FIRST_BATCH; start < devices.length;) {
     const batch = devices.slice(start, start + size);
     const known = new Map(learned);
     const pathsOf = (reader: NodeReader): SchemaPaths => known.get(reader) ?? reader.schemaPaths;

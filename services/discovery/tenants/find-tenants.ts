@@ -170,7 +170,7 @@ function groups(parts: readonly Part[]): Followers {
 
 /** Repeats while a part gets a tenant, since that may decide for the parts that it uses. */
 function follow(tenants: Tenants, rules: readonly Followers[]): void {
-  for (let before = -1; tenants.size > before; ) {
+  for (let before = -1; tenants.size > before;) {
     before = tenants.size;
     for (const [part, leaders] of rules.flatMap((each) => [...each])) {
       const tenant = tenants.has(part) ? undefined : common(leaders.map((each) => each && tenants.get(each)));
@@ -181,7 +181,7 @@ function follow(tenants: Tenants, rules: readonly Followers[]): void {
 
 /** Repeats while a part loses its tenant, since the parts that it names are then shared too. */
 function releaseShared(tenants: Tenants, mentioners: Users): void {
-  for (let before = Infinity; tenants.size < before; ) {
+  for (let before = Infinity; tenants.size < before;) {
     before = tenants.size;
     for (const [part, others] of mentioners) {
       const tenant = tenants.get(part);

@@ -15,9 +15,7 @@ export interface LinesSubject {
 }
 
 export type RuleSubject =
-  | { readonly path: string; readonly reads?: ExpressionReads }
-  | { readonly kind: string }
-  | LinesSubject;
+  { readonly path: string; readonly reads?: ExpressionReads } | { readonly kind: string } | LinesSubject;
 
 export interface Waiver {
   /** Device names and selectors. */

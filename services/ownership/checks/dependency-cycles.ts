@@ -110,7 +110,7 @@ function waitingServices(links: readonly ServiceLink[]): ReadonlyMap<string, Wai
 /** Follows dependencies to their owners until a service repeats. The last step closes the cycle. */
 function trailFrom(start: string, waiting: ReadonlyMap<string, Wait>): readonly Wait[] {
   const trail = new Map<string, Wait>();
-  for (let wait = waiting.get(start); wait !== undefined && !trail.has(wait.service); ) {
+  for (let wait = waiting.get(start); wait !== undefined && !trail.has(wait.service);) {
     trail.set(wait.service, wait);
     // No owner is grounded, so each has an unmet dependency.
     wait = waiting.get(wait.owners[0] ?? "");

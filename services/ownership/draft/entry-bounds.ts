@@ -64,7 +64,7 @@ function lastPredecessors(
   indexOf: (key: string) => number,
 ): ReadonlyMap<string, string> {
   const bounds = new Map<string, string>();
-  for (let hasRisen = true; hasRisen; ) {
+  for (let hasRisen = true; hasRisen;) {
     hasRisen = false;
     for (const { earlier, later } of pairs) {
       const bound = free.has(earlier) ? bounds.get(earlier) : earlier;

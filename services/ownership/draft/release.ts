@@ -88,7 +88,7 @@ function decideStays(
   // Children come first, so that a chain of entries is decided in one pass.
   let undecided = open.sort((a, b) => b.link.path.length - a.link.path.length);
   const filters = grouped(owned.values(), ({ path }) => filterOf(draft.schema, path) ?? "");
-  for (let before = -1; before !== stays.size; ) {
+  for (let before = -1; before !== stays.size;) {
     before = stays.size;
     for (const [filter, links] of filters)
       if (filter !== "") keepUsedFilter(draft, { filter, links }, stays, neededIn(fate, referrers));
@@ -305,7 +305,7 @@ function releaseRetained(
     const cause = draft.subtree(filter).map(causeAt).find(Boolean);
     return cause && !useOf(draft, filter, (path) => referrers.needing(path, exists)) ? cause : undefined;
   };
-  for (let again = true; again; ) {
+  for (let again = true; again;) {
     again = false;
     const retained = draft.retained();
     const filters = new Set(

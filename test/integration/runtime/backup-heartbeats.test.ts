@@ -20,7 +20,7 @@ test("an activity that blocks the event loop still heartbeats", async () => {
   /** Sends no heartbeat itself, and does not yield until Temporal has seen one. */
   const block = (): Promise<void> => {
     let hasHeartbeat = false;
-    for (const end = performance.now() + 60_000; !hasHeartbeat && performance.now() < end; ) {
+    for (const end = performance.now() + 60_000; !hasHeartbeat && performance.now() < end;) {
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500);
       hasHeartbeat = execFileSync(resolveTemporalProgram().path, describe).includes("lastHeartbeatTime");
     }

@@ -25,8 +25,7 @@ export interface NetconfAddress {
 }
 
 export type NcclientAvailability =
-  | { readonly kind: "available"; readonly python: string }
-  | { readonly kind: "unavailable"; readonly reason: string };
+  { readonly kind: "available"; readonly python: string } | { readonly kind: "unavailable"; readonly reason: string };
 
 /** Whether a Python with ncclient is at hand: that of the project's `.venv`, or the one TENURE_TEST_PYTHON names. */
 export function ncclientAvailable(): NcclientAvailability {

@@ -25,7 +25,7 @@ export function valuesOf(lab: ResourceLab): Map<string, string> {
 /** Puts the documents that no error names. */
 export async function putAccepted(lab: ResourceLab, text: string) {
   const refused: string[] = [];
-  for (let open = text; ; ) {
+  for (let open = text; ;) {
     const errors = await lab.refusals(open);
     if (errors.length === 0) return { outputs: await lab.put(open), refused };
     refused.push(...errors.map(({ message }) => message));

@@ -54,7 +54,7 @@ async function recorder(capabilities: readonly string[], content = "<ok/>"): Pro
     const list = capabilities.map((uri) => `<capability>${uri}</capability>`).join("");
     peer.send(`<hello xmlns="${base}"><capabilities>${list}</capabilities><session-id>5</session-id></hello>`);
     await peer.receive();
-    for (let name = ""; name !== "close-session"; ) {
+    for (let name = ""; name !== "close-session";) {
       const rpc = await peer.receive();
       const [operation] = childElements(rpc);
       if (operation === undefined) {

@@ -24,12 +24,10 @@ interface Refusal {
 }
 
 export type ApprovalVerdict =
-  | { readonly kind: "counts"; readonly as: GivenApproval; readonly leadsTo: ReturnType<typeof stateAfter> }
-  | Refusal;
+  { readonly kind: "counts"; readonly as: GivenApproval; readonly leadsTo: ReturnType<typeof stateAfter> } | Refusal;
 
 type ApproverVerdict =
-  | { readonly kind: "allowed"; readonly as: GivenApproval; readonly shortTeams: readonly string[] }
-  | Refusal;
+  { readonly kind: "allowed"; readonly as: GivenApproval; readonly shortTeams: readonly string[] } | Refusal;
 
 interface Rules {
   readonly store: GraphStore;
