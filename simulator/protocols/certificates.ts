@@ -50,7 +50,7 @@ export function createAuthority(): CertificateAuthority {
       const extensions = [sequence(oids.authorityKeyId, octets(sequence(der(tags.keyId, keyId))))];
       const names = (request.names ?? []).map(generalName);
       if (names.length > 0) extensions.push(sequence(oids.subjectAltName, octets(sequence(...names))));
-      const key = privateKey.export({ type: "pkcs8", format: "pem" }).toString();
+      const key = privateKey.export({ type: "pkcs8", format: "pem" });
       return { cert: certificate(request, publicKey, issuer, extensions), key };
     },
   };
