@@ -19,7 +19,7 @@ const parts = [
   ["lint of tests", ...lint, ...untyped],
   [
     "import table",
-    program("dependency-cruiser", "bin", "dependency-cruise.mjs"),
+    program("dependency-cruiser", "bin", "dependency-cruiser.mjs"),
     ...["--config", ".dependency-cruiser.mjs", "--output-type", "err-long", ...folders],
   ],
   ["areas of tests", program("vitest", "vitest.mjs"), "run", "--project", "unit", "test/unit/scripts/areas.test.ts"],
