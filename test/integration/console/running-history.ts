@@ -89,7 +89,7 @@ export function runningTests(world) {
     const { port } = await site.start("unread1");
     await site.add({ name: "unread1", address: `127.0.0.1:${port}` });
     await page.goto("devices/unread1");
-    await expectText(card("Running configuration"), /No read of this device[^]*unknown[^]*tenure import unread1/u);
+    await expectText(card("Running configuration"), /No read of this device[^]*unknown[^]*Import the configuration/u);
     await expectLayout("device-never-read");
     await link("Desired").click();
     await expectText(page.getByRole("alert"), "has no import");
