@@ -58,10 +58,13 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
   lacks: { forPackets: "FRR filters no packets" },
 };
 
-/** The kind knows a list by its name alone, so the document would replace the list of the other IP version. */
-function refuseNamesake({ root, spec, previous, present }: ResourceRequest<PrefixListSpec>): void {
+/**
+ * The kind knows a list by its name alone, so the document would replace the list of the other IP version.
+ * The route maps and neighbors that use it would then name a missing list.
+ */
+function refuseNamesake({ root, spec, present }: ResourceRequest<PrefixListSpec>): void {
   const other = present?.spec && listVersion(present.spec);
-  if (other === undefined || other === listVersion(spec) || previous !== undefined) return;
+  if (other === undefined || other === listVersion(spec)) return;
   root.refuse(
     "InvalidArgument",
     "name",

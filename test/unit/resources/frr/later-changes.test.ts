@@ -101,3 +101,12 @@ describe.for(["shutdown", "shutdown message maint"])("a group with %s", (line) =
     expect(lab.warnings).toContainEqual(expect.stringContaining("stays down while group TRANSIT is shut down"));
   });
 });
+
+test("a prefix list cannot change its IP version, because its users would lose it", async () => {
+  const { lab } = await cliLab("frr", "!\n");
+  const list = (prefix: string): object => resource("PrefixList", "own", { name: "OWN", entries: [{ prefix }] });
+  await lab.put([list("2001:db8::/32")]);
+  expect(await lab.refusals([list("192.0.2.0/24")])).toMatchObject([
+    { message: expect.stringContaining("has an ipv6 prefix list named OWN") },
+  ]);
+});
