@@ -46,13 +46,16 @@ const UNNUMBERED_ENTRY = /^(?:no )?ip(?:v6)? prefix-list \S+ (?:permit|deny)/u;
  */
 const GROUP_MAP_OF_IPV6 = /^it conflicts with ".* ipv6 unicast > neighbor UP route-map /u;
 
+/** FRR usually refuses a neighbor with an AS in a group that has a member without one, but not always. Tenure always does. */
+const MEMBER_WITHOUT_AS = /^it conflicts with "router bgp \d+ > neighbor \S+ peer-group UP"/u;
+
 /**
  * Where FRR would do what nobody asked for, Tenure deliberately changes nothing and sends nothing.
  * It also refuses to negate a line with another value, and to overwrite an `%unset` line.
  */
 function isWithheld(command, { cause, reason, changes = [] }) {
   if (cause === "value" || reason?.startsWith("it cannot overwrite")) return true;
-  if (GROUP_MAP_OF_IPV6.test(reason ?? "")) return true;
+  if ([GROUP_MAP_OF_IPV6, MEMBER_WITHOUT_AS].some((each) => each.test(reason ?? ""))) return true;
   if (UNNUMBERED_ENTRY.test(command)) return changes.length !== 1;
   return changes.length === 0 && STRAY_NEGATION.test(command);
 }
