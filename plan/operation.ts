@@ -25,8 +25,12 @@ export type ImpactClass = (typeof IMPACT_CLASSES)[number];
 export const COUNTED_CLASSES = [...IMPACT_CLASSES, "disruptive"] as const;
 export type CountedClass = (typeof COUNTED_CLASSES)[number];
 
-/** The classes that a policy can match. A device has `unknown-effects` if its section says that effects are not computed. */
-export const POLICY_CLASSES = [...COUNTED_CLASSES, "unknown-effects"] as const;
+/** A device has these if its section says that effects are not computed, or that a filter may permit something new. */
+export const EFFECT_CLASSES = ["unknown-effects", "opens-filter"] as const;
+export type EffectClass = (typeof EFFECT_CLASSES)[number];
+
+/** The classes that a policy can match. */
+export const POLICY_CLASSES = [...COUNTED_CLASSES, ...EFFECT_CLASSES] as const;
 export type PolicyClass = (typeof POLICY_CLASSES)[number];
 
 /**

@@ -37,7 +37,6 @@ import { type PlannedCommands, gapEffects, plannedCommands } from "../../plan/cl
 import { readOnlyAlternatives } from "../../plan/cli/read-only.ts";
 import { changedLines } from "../../plan/cli/changed-lines.ts";
 import { lostSecretWarnings, ownUndoWarnings, unaskedDeleteProblem } from "../../plan/cli/extra-lines.ts";
-import { uncomputedEffects } from "../../plan/cli/roles/uncomputed-effects.ts";
 import { withDriftLines } from "../../plan/cli/drift-lines.ts";
 import {
   NO_RISK,
@@ -244,7 +243,9 @@ async function planningInput(request: SectionRequest, proposal: ProposalDocument
     profile,
     device,
     access,
-    ...(request.purpose === "plan" && { readChange: changeReader(profile, owners && ownerLookup(owners)) }),
+    ...(request.purpose === "plan" && {
+      readChange: changeReader(profile, owners && ownerLookup(owners), request.write?.sequence),
+    }),
     policy: await readPolicyDocument((digest) => documents.get(digest), target.validationPolicy),
     observed: { ...observed.read, tree: observed.tree },
     goalBefore,
@@ -378,11 +379,7 @@ async function commandsOf(request: SectionRequest, plan: GuardedPlan): Promise<P
   const { shell, options } = profile;
   const untested = shell?.untested === true && options?.["writeUntested"] !== "true";
   const gaps = write?.sequence === undefined ? [] : gapEffects(planned, plan.operations);
-  const effects = [
-    ...gaps,
-    ...affected.map((message) => ({ kind: "policy", message, operations: [] })),
-    ...uncomputedEffects(profile, observed.tree, plan.expected, plan.effects),
-  ];
+  const effects = [...gaps, ...affected.map((message) => ({ kind: "policy", message, operations: [] }))];
   const absent = shell?.fillsBlocks === false ? [] : statedAbsences(wish?.clear ?? [], plan.operations);
   const warnings = [
     ...cli.warnings,

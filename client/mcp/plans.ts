@@ -106,7 +106,7 @@ export async function planAnswer(api: ApiClient, detail: PlanDetail, query: Page
   const review = await api.call("GET /v1/plans/:plan/review", { params: { plan: plan.plan }, query });
   const { summary, terms, breaks, foldedWarnings, above, offset, total, rows } = review;
   const warnings = foldedWarnings.map((each) => each.text);
-  const warningDetails = foldedWarnings.filter(({ details }) => details.length > 0);
+  const warningDetails = foldedWarnings.filter(({ findings, details }) => findings !== undefined || details.length > 0);
   return {
     data: {
       ...withoutDigest(plan),

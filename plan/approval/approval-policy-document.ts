@@ -52,7 +52,7 @@ const policySchema = z
               .min(1)
               .optional()
               .describe(
-                "Plans with an operation of one of these classes. unknown-effects: the plan says that effects are not computed.",
+                "Plans with an operation of one of these classes. unknown-effects: the plan says that effects are not computed. opens-filter: an access list or routing policy permits something new, or may.",
               ),
             direction: z
               .array(z.enum(PLAN_DIRECTIONS))

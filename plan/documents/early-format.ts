@@ -27,7 +27,13 @@ export const LATER_MEMBERS: Readonly<Record<"header" | "section", LaterMembers>>
     terms: ["/agent", "/test/port", "/procedure", "/window"],
   },
   section: {
-    notes: ["/operations/*/causes/*/repair", "/operations/*/lines", "/findings/*/lines", "/deletedPrefixes"],
+    notes: [
+      "/operations/*/causes/*/repair",
+      "/operations/*/lines",
+      "/findings/*/lines",
+      "/deletedPrefixes",
+      "/effects/*/filter",
+    ],
     terms: ["/cli", "/credentials", "/state"],
   },
 };

@@ -7,7 +7,7 @@ import serialize from "canonicalize";
 import { compareText } from "../../model/compare-text.ts";
 import { sortFindings } from "../finding.ts";
 import { countImpact } from "../impact.ts";
-import type { Operation } from "../operation.ts";
+import { EFFECT_CLASSES, type EffectClass, type Operation } from "../operation.ts";
 import type { Stored } from "./fields.ts";
 import type * as header from "./header-schema.ts";
 import { type OperationDocument, operationToDocument } from "./operation-json.ts";
@@ -74,6 +74,15 @@ export function computedEffects<Effect extends Pick<SectionEffect, "kind">>(
   effects: readonly Effect[] = [],
 ): readonly Effect[] {
   return effects.filter(({ kind }) => kind !== "unknown");
+}
+
+/** The classes that a device has by its effects, beside those of its operations. */
+export function effectClasses(effects: readonly Pick<SectionEffect, "kind" | "filter">[] = []): readonly EffectClass[] {
+  const has: Readonly<Record<EffectClass, boolean>> = {
+    "unknown-effects": effects.some(({ kind, filter }) => kind === "unknown" || filter?.verdict === "unknown"),
+    "opens-filter": effects.some(({ filter }) => filter?.mayOpen === true),
+  };
+  return EFFECT_CLASSES.filter((each) => has[each]);
 }
 
 /** The header with devices and paths of its scope sorted. */

@@ -89,17 +89,27 @@ export const sectionService = z.strictObject({
   lines: z.array(serviceLine),
 });
 
+/** The comparison of an access list or routing policy before and after the plan. */
+export const sectionFilter = z.strictObject({
+  subject: described(text, "Its kind and name."),
+  usedBy: described(texts, "The interfaces, peers and other lines at which the findings apply."),
+  verdict: z.enum(["same", "changed", "unknown"]),
+  findings: described(texts, "What it newly permits, denies or modifies, each with an example."),
+  mayOpen: optional(marker, "It permits something new, or may. The device then has the class opens-filter."),
+});
+
 /** Something that the plan takes away or opens, in vendor-neutral words. */
 export const sectionEffect = z.strictObject({
   /**
    * A resource kind, or `reference` for another node that is still referred to. On a CLI device also `gap` between its
    * commands, `policy` for the peers of a changed filter, `session` for Tenure's own. On any device, `login` for
-   * Tenure's credentials, `unsaved` for accepted drift, and `unknown` for changes whose effect is not computed.
+   * Tenure's credentials, `filter` for the comparison of a filter, `unsaved` for accepted drift, and `unknown` for changes whose effect is not computed.
    */
   kind: text,
   message: text,
   /** The paths of the operations behind it, which are `disruptive`. None if it affects nothing that existed. */
   operations: texts,
+  filter: optional(sectionFilter),
 });
 
 const classCounts = Object.fromEntries(COUNTED_CLASSES.map((impact) => [impact, optional(count)]));

@@ -79,6 +79,8 @@ export interface FilterChange extends Difference {
   readonly event?: string | undefined;
   /** The changed nodes behind it. */
   readonly paths: readonly InstancePath[];
+  /** The changes at its users say all that follows from it, so a plan leaves it out. */
+  readonly isCovered?: boolean | undefined;
 }
 
 /** The result of all filters of a session, or of a line such as `redistribute`. Equal results are one. */

@@ -146,7 +146,10 @@ function isVlanMove({ message, operations: paths }: SectionEffect, operations: r
   return move?.op === "replace" && [lost, Number(lost)].some((vlan) => vlan === move.before);
 }
 
-function effectNote({ kind, message }: SectionEffect): Note {
+function effectNote({ kind, message, filter }: SectionEffect): Note {
+  if (filter?.verdict === "same") return note(`${filter.subject}: ${filter.findings.join("; ")}`);
+  if (filter !== undefined)
+    return { ...warning(filter.subject, filter.mayOpen ? "filters may permit more" : "filters change"), filter };
   if (kind === "policy" || kind === "unknown") return note(message);
   // A restore must list all that it leaves out.
   if (kind === "unwritable") return warning(`${message}.`);
@@ -162,11 +165,12 @@ function inheritedFrom({ causes }: OperationDocument, commits: ReadonlyMap<strin
 function written(section: PlanSection): Changes {
   const { operations } = section;
   const disruptive = disruptivePaths(section);
+  const opening = disruptivePaths({ effects: (section.effects ?? []).filter(({ filter }) => filter?.mayOpen) });
   const causes = operations.map((operation) => operation.causes.map(shownCause).join(" and "));
   const cause = new Set(causes).size === 1 ? causes[0] : undefined;
   const changes = operations.map((operation, index) => ({
     ...operation,
-    risk: riskLabel(operation.impact, disruptive.has(operation.path)),
+    risk: riskLabel(operation.impact, disruptive.has(operation.path), opening.has(operation.path)),
     remark: cause === undefined ? causes[index] : undefined,
   }));
   return { cause, changes };
@@ -193,10 +197,9 @@ function inDisplayOrder(findings: readonly Finding[]): readonly Finding[] {
   return sortNaturally(findings, (finding) => `${finding.kind} ${findingPaths(finding).join(" ")}`);
 }
 
-function riskLabel(impact: ImpactClass, isDisruptive: boolean): string | undefined {
-  const label = RISKS[impact]?.label;
-  if (!isDisruptive) return label;
-  return label === undefined ? "disruptive" : `${label}, disruptive`;
+function riskLabel(impact: ImpactClass, isDisruptive: boolean, opensFilter: boolean): string | undefined {
+  const labels = [RISKS[impact]?.label, isDisruptive && "disruptive", opensFilter && "opens filter"];
+  return labels.filter(Boolean).join(", ") || undefined;
 }
 
 /** Is there a change at, above or below a path? */

@@ -1,6 +1,7 @@
 /** Arranges warnings for people: the broken services first, repetitive kinds under a summary, each fact once. */
 import { compareNatural, sortNaturally } from "../../model/natural-order.ts";
 import type { AffectedService } from "../documents/plan-document.ts";
+import { SHOWN_USERS, headingText } from "../filters/filter-text.ts";
 import { deviceRanges } from "./device-ranges.ts";
 import { groupBy } from "../../model/grouped.ts";
 import { inconsistencyText } from "./header-review.ts";
@@ -15,8 +16,22 @@ const MAX_REPEATS = 5;
 const MAX_SERVICES = 20;
 const MAX_DEVICES_LENGTH = 80;
 
-export function warningText({ names, text }: SharedNote): string {
-  return names.length === 0 ? text : `${deviceRanges(names)}: ${text}`;
+const SHOWN_FINDINGS = 3;
+
+export function warningText(note: SharedNote): string {
+  return note.filter === undefined ? headOf(note) : `${headOf(note, Infinity)}: ${note.filter.findings.join("; ")}`;
+}
+
+function headOf({ names, text, filter }: SharedNote, mostUsers?: number): string {
+  const head = filter === undefined ? text : headingText(text, filter.usedBy, mostUsers);
+  return names.length === 0 ? head : `${deviceRanges(names)}: ${head}`;
+}
+
+function filterWarning(note: SharedNote): FoldedWarning {
+  const { findings = [], usedBy = [] } = note.filter ?? {};
+  const users = usedBy.length > SHOWN_USERS ? [`used by ${usedBy.join(", ")}`] : [];
+  const details = [...findings.slice(SHOWN_FINDINGS), ...users];
+  return { text: headOf(note), findings: findings.slice(0, SHOWN_FINDINGS), details };
 }
 
 /** `broken` is in display order. */
@@ -59,6 +74,8 @@ function serviceDetails(
 }
 
 function foldTopic(group: readonly SharedNote[]): readonly FoldedWarning[] {
+  if (group.length <= MAX_REPEATS && group.every(({ filter }) => filter !== undefined))
+    return sortNaturally(group, (note) => headOf(note)).map(filterWarning);
   const details = sortNaturally(group.map(warningText), String);
   const topic = group[0]?.topic;
   if (group.every(({ limit }) => limit !== undefined))

@@ -1,7 +1,7 @@
 /** Findings and ownership changes as sentences. */
 import { grouped } from "../../model/grouped.ts";
 import { warningText } from "../device/scope/scope-text.ts";
-import type { ServiceLine } from "../documents/plan-document.ts";
+import type { SectionEffect, ServiceLine } from "../documents/plan-document.ts";
 import { ANOTHER_PLAN, type Finding, type LeftAlone } from "../finding.ts";
 import { counted, valueText, namesText } from "../text/value-text.ts";
 import { type NodeText, pathWithValue } from "./node-text.ts";
@@ -19,6 +19,8 @@ export interface Note {
   readonly node?: NodeFact;
   /** Present: the risk is true of every plan for the device, and a brief review has these words for it. */
   readonly limit?: string | undefined;
+  /** Present: `text` names a filter. Devices with the same findings share the note, whatever uses the filter there. */
+  readonly filter?: Pick<NonNullable<SectionEffect["filter"]>, "usedBy" | "findings">;
   /** A brief review omits it beside changes. */
   readonly isBookkeeping?: true;
 }

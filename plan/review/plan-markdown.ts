@@ -58,7 +58,11 @@ export function planMarkdown(display: PlanDisplay, maxLength = Infinity): readon
     lines.reduce((sum, line) => sum + line.length + 1, 0) <= maxLength;
   // Escaping is slow and never shortens a text, so warnings that are too long as they are need none.
   const mayFit = (warnings: readonly FoldedWarning[]): boolean =>
-    fits(warnings.flatMap(({ text, details }) => [text, ...details]).map((text) => text.trim()));
+    fits(
+      warnings
+        .flatMap(({ text, findings = [], details }) => [text, ...findings, ...details])
+        .map((text) => text.trim()),
+    );
   if (mayFit(review.foldedWarnings)) {
     const whole = paragraphs([reviewMarkdown(display), markdownCode("text", next)]);
     const withLines = paragraphs([whole, ...(display.setLines ?? []).flatMap(setLinesMarkdown)]);
@@ -113,7 +117,8 @@ function fewerWarnings(
   const shorten = (warning: FoldedWarning): FoldedWarning => {
     const more = warning.details.length - details;
     const text = clipped(warning.text, width) + (more > 0 ? ` (${counted(more, "detail")} left out)` : "");
-    return { text, details: warning.details.slice(0, details).map((each) => clipped(each, width)) };
+    const findings = warning.findings?.map((each) => clipped(each, width));
+    return { text, findings, details: warning.details.slice(0, details).map((each) => clipped(each, width)) };
   };
   return [
     ...foldedWarnings.slice(0, first).map(shorten),
@@ -198,7 +203,11 @@ function setLinesMarkdown({ title, lines }: DeviceLines): readonly (readonly str
 }
 
 function warningsMarkdown(warnings: readonly FoldedWarning[]): readonly string[] {
-  const lines = warnings.flatMap(({ text, details }) => [...bullets([text]), ...detailsElement(details)]);
+  const lines = warnings.flatMap(({ text, findings = [], details }) => [
+    ...bullets([text]),
+    ...bullets(findings).map((line) => `  ${line}`),
+    ...detailsElement(details),
+  ]);
   return lines.length === 0 ? [] : ["### Warnings", "", ...lines];
 }
 

@@ -141,17 +141,20 @@ function impactOf(sections: readonly PlanSection[]): PlanReview["impact"] {
   const counts: Record<string, number> = {};
   for (const [name, count] of sections.flatMap(({ impact }) => Object.entries(impact)))
     if (name !== "ordinary") counts[name] = (counts[name] ?? 0) + count;
-  return counts;
+  const opened = sections.flatMap(({ effects = [] }) => effects).filter(({ filter }) => filter?.mayOpen === true);
+  return opened.length === 0 ? counts : { ...counts, "opens-filter": opened.length };
 }
 
 export function sharedNotes(devices: readonly DeviceChanges[], level: Note["level"]): readonly SharedNote[] {
   const all = devices.flatMap(({ name, notes }) =>
     notes.filter((note) => note.level === level).map((note) => ({ name, note })),
   );
-  return groupBy(all, ({ note }) => note.text).map((group) => ({
-    ...(group.find(({ note }) => note.limit === undefined) ?? group[0]).note,
-    names: [...new Set(group.map(({ name }) => name))],
-  }));
+  return groupBy(all, ({ note }) => [note.text, ...(note.filter?.findings ?? [])].join("\n")).map((group) => {
+    const { note } = group.find((each) => each.note.limit === undefined) ?? group[0];
+    const usedBy = [...new Set(group.flatMap((each) => each.note.filter?.usedBy ?? []))];
+    const names = [...new Set(group.map(({ name }) => name))];
+    return { ...note, names, ...(note.filter && { filter: { ...note.filter, usedBy } }) };
+  });
 }
 
 export function deviceBlocks(devices: readonly DeviceChanges[]): readonly ReviewBlock[] {

@@ -65,7 +65,7 @@ export function reviewProcedure(header: PlanHeader, terms: ProcedureTerms, sourc
     usualTerms: [windowTerm, ...usualTerms(header)],
     limits: forward.flatMap(({ limits }) => limits),
     blocks: partBlocks(parts),
-    warnings: foldedWarnings.flatMap(({ text, details }) => [text, ...details]),
+    warnings: foldedWarnings.flatMap(({ text, findings = [], details }) => [text, ...findings, ...details]),
     breaks: remaining.breaks,
     foldedWarnings,
     impact: impactOf(reviews),

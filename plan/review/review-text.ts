@@ -29,12 +29,11 @@ export function reviewText(
   ]);
 }
 
-function warningLines({ text, details }: FoldedWarning, cut: Abridged | undefined): readonly TextLine[] {
-  const more = details.length - SHOWN_DETAILS;
+function warningLines({ text, findings = [], details }: FoldedWarning, cut: Abridged | undefined): readonly TextLine[] {
+  const all = [...findings, ...details];
+  const more = all.length - SHOWN_DETAILS;
   const shown =
-    cut === undefined || more <= 1
-      ? details
-      : [...details.slice(0, SHOWN_DETAILS), `... ${String(more)} more; ${cut.showAll}`];
+    cut === undefined || more <= 1 ? all : [...all.slice(0, SHOWN_DETAILS), `... ${String(more)} more; ${cut.showAll}`];
   return [{ text: `Warning: ${text}`, style: "warning" }, ...shown.map((line) => `  ${line}`)];
 }
 

@@ -37,6 +37,8 @@ export type ReviewTotals = Readonly<Record<ChangeKind | "devices", number>>;
 /** A single warning, or the summary of several. */
 export interface FoldedWarning {
   readonly text: string;
+  /** The first findings about a filter. They are always shown, and `details` has the others. */
+  readonly findings?: readonly string[] | undefined;
   readonly details: readonly string[];
   /** `limits` says the same. */
   readonly isDeviceLimit?: true;
@@ -55,7 +57,7 @@ export interface PlanReview {
   readonly breaks: readonly string[];
   /** The same facts as `warnings`, arranged for people. The first names the services that break, if any. */
   readonly foldedWarnings: readonly FoldedWarning[];
-  /** The number of operations in each impact class but `ordinary`. */
+  /** The number of operations in each impact class but `ordinary`. For `opens-filter`, the number of filters. */
   readonly impact: Readonly<Record<string, number>>;
   /** The findings behind the warnings about compliance rules. Absent: none. */
   readonly compliance?: ComplianceFindings;

@@ -7,10 +7,15 @@ import { type Operation, operationPath, pathsOf } from "../operation.ts";
 import type { Dependency } from "../order/dependencies.ts";
 import { PathIndex } from "../../model/paths/path-index.ts";
 
+export interface ChangeEffect extends Omit<SectionEffect, "operations"> {
+  /** The changes at, above or below these paths cause it. */
+  readonly paths: readonly InstancePath[];
+}
+
 /** A change as the device's model family and references explain it. */
 export interface ChangeMeaning {
-  readonly effects: readonly (Omit<SectionEffect, "operations"> & { readonly paths: readonly InstancePath[] })[];
-  /** The note on the operations whose effects are not computed. None for a CLI device, whose plan names the lines. */
+  readonly effects: readonly ChangeEffect[];
+  /** The note on the operations whose effects are not computed. */
   readonly uncomputed: (operations: readonly Operation[]) => readonly SectionEffect[];
   readonly dependencies: () => readonly Dependency[];
   /** Management access beside the `known` paths. */
@@ -23,15 +28,19 @@ export interface ChangeMeaning {
 
 export type ReadChange = (before: DataTree, after: DataTree) => ChangeMeaning;
 
-export function sectionEffects({ effects }: ChangeMeaning, operations: readonly Operation[]): readonly SectionEffect[] {
+export function sectionEffects(
+  { effects }: Pick<ChangeMeaning, "effects">,
+  operations: readonly Operation[],
+): readonly SectionEffect[] {
   if (effects.length === 0) return [];
   const index = new PathIndex<string>();
   // A description is behind no effect, even inside an object that has one.
   for (const operation of operations.filter(({ path }) => path.at(-1)?.name !== "description"))
     for (const path of pathsOf(operation)) index.add(path, operationPath(operation));
-  return effects.map(({ kind, message, paths }) => ({
+  return effects.map(({ kind, message, paths, filter }) => ({
     kind,
     message,
+    ...(filter && { filter }),
     operations: [...new Set(paths.flatMap((path) => [...index.atOrAbove(path), ...index.below(path)]))].sort(),
   }));
 }

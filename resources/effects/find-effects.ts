@@ -21,7 +21,7 @@ import { lostSubnets, usersText } from "./lost-subnets.ts";
 import { missingActionEffects } from "./missing-actions.ts";
 import { changedFilterPaths, filterEffects, foreignRouteEffects, newPeerEffects } from "./route-filters.ts";
 import { attachmentEffects, removalEffects, specEffects } from "./spec-effects.ts";
-import { type Statement, asStatement, removal } from "./statements.ts";
+import { type Statement, asStatement, refiltered, removal } from "./statements.ts";
 import { labelOf, when } from "./wording.ts";
 import { activeInterfaces, interruptedVnis, localBridgeWarnings } from "./fabric-effects.ts";
 import { listed } from "../spec-differences.ts";
@@ -48,8 +48,8 @@ interface Pair<Spec = unknown> {
 }
 
 type Sentence = Omit<Effect, "kind">;
-const FILTER_KINDS = ["ACL", "PrefixList", "CommunityList", "ASPathList", "RoutingPolicy"] as const;
-type FilterKind = (typeof FILTER_KINDS)[number];
+export const FILTER_KINDS = ["ACL", "PrefixList", "CommunityList", "ASPathList", "RoutingPolicy"] as const;
+export type FilterKind = (typeof FILTER_KINDS)[number];
 
 function isFilterKind(kind: KindName): kind is FilterKind {
   return FILTER_KINDS.some((each) => each === kind);
@@ -205,11 +205,12 @@ function filterSentences(change: ConfigChange, kind: FilterKind): Sentence[] {
     const unused = after === undefined ? removal(label) : `${label} is no longer in use`;
     return [
       // An attachment can move without a change to its own node, when the entry around it names another interface.
-      ...attachments.map((each) =>
-        each.paths.some((path) => change.changesAt(path)) ? each : { ...each, paths: differences() },
-      ),
+      ...attachments.map(({ message, paths }) => ({
+        ...refiltered(message),
+        paths: paths.some((path) => change.changesAt(path)) ? paths : differences(),
+      })),
       ...causedBy(
-        when(changed.length > 0, after === undefined && !mayBeUsed ? removal(label, inUse) : inUse),
+        when(changed.length > 0, after === undefined && !mayBeUsed ? removal(label, inUse) : refiltered(inUse)),
         () => changed,
       ),
       ...missingActionEffects(change, kind, { before, after, isInUse: changed.length > 0 }),

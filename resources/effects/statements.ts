@@ -1,8 +1,11 @@
 /** The facts that several sources of effects report. They are merged and filtered by code, never by their wording. */
 
 export interface Fact {
-  /** `changed`: the object changes in a way that its spec does not show. */
-  readonly code: "removed" | "changed" | "lost-member";
+  /**
+   * `changed`: the object changes in a way that its spec does not show. `refiltered`: a filter or its use changes, which
+   * a comparison of the filters can tell more exactly.
+   */
+  readonly code: "removed" | "changed" | "lost-member" | "refiltered";
   /** The label of the object. */
   readonly subject: string;
   readonly member?: string;
@@ -19,6 +22,10 @@ export function asStatement(sentence: string | Statement): Statement {
 
 export function removal(label: string, message = `${label} is removed`): Statement {
   return { message, fact: { code: "removed", subject: label } };
+}
+
+export function refiltered(message: string): Statement {
+  return { message, fact: { code: "refiltered", subject: message } };
 }
 
 export function removalWhileUsed(label: string, users: string): Statement {

@@ -9,7 +9,7 @@ import { CORE_KINDS } from "../../resources/kinds.ts";
 /** With its whole subtree. The node is absent for an entry that only moves. */
 export type Covers = (path: InstancePath, node?: DataNode) => boolean;
 
-export function coveredChanges(change: ConfigChange, effects: readonly Effect[]): Covers {
+export function coveredChanges(change: ConfigChange, effects: readonly Pick<Effect, "paths">[]): Covers {
   const kinds = (Object.keys(CORE_KINDS) as KindName[])
     .map((kind) => change.touched(kind))
     .filter(({ differences }) => differences.length > 0);

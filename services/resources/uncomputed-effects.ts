@@ -18,7 +18,7 @@ const PORT = /^(?:interface|interface-configuration|port)$/u;
 /** `change` is undefined for a device without a model family. `effects` are those that were computed. */
 export function uncomputedModelEffects(
   change: ConfigChange | undefined,
-  effects: readonly Effect[],
+  effects: readonly Pick<Effect, "paths">[],
   operations: readonly Operation[],
 ): readonly SectionEffect[] {
   const covers: Covers = change === undefined ? () => false : coveredChanges(change, effects);

@@ -28,8 +28,9 @@ import { type TextFile, readTextFile } from "../../text-file.ts";
 import { ExitCode } from "../exit-code.ts";
 import { PROTOCOL_NAMES, wholeListLines } from "../plans/request-text.ts";
 import type { Session } from "../session.ts";
-import { type CliRun, addCommand, argument, choice, repeated } from "../command.ts";
+import { type CliRun, addCommand, argument, choice, option, repeated } from "../command.ts";
 import { TOLERANT_READ, fitting, formatOfFile, readSaved } from "./data-file.ts";
+import { type FilterReport, filterReport, remarkEffects } from "./compared-effects.ts";
 import { reportWarnings } from "./findings.ts";
 import { secretConcealer } from "./marked-secrets.ts";
 import {
@@ -51,6 +52,7 @@ interface CompareOptions extends SchemaOptions, ProfileOptions {
   readonly defaults: ServerDefaultsMode;
   readonly allowDeleteUnmanaged?: readonly string[];
   readonly as: "ops" | ProtocolForm;
+  readonly effects?: boolean;
 }
 
 const DEFAULTS: readonly ServerDefaultsMode[] = ["explicit", "trim", "report-all"];
@@ -64,12 +66,14 @@ export function addCompare(program: Command, cli: CliRun): void {
     examples: [
       "tenure compare --yang ./models desired.json running.xml",
       "tenure show r1 | tenure compare --yang ./models - running.xml",
+      "tenure compare --effects --profile cisco-ios-cli new.cfg old.cfg",
       "tenure compare --yang ./models --defaults report-all --as gnmi desired.xml running.xml",
       "tenure compare --yang ./models --as netconf desired.json - < running.xml > edit.xml",
     ],
     options: [
       yangOption().makeOptionMandatory(false),
       profileOption("read and compare the observed file as a drift check would"),
+      option("--effects", "say what the changed access lists and routing policies newly permit and deny"),
       moduleOption(),
       featuresOption(),
       capabilitiesOption(),
@@ -101,7 +105,8 @@ export function addCompare(program: Command, cli: CliRun): void {
         isSent: options.as === "cli",
       });
       const { observed, expected, clear, shown, scopeErrors } = compareFiles(desired, read, profile, options);
-      if (options.as === "ops") printOperations(session, shown);
+      const effects = options.effects === true ? await filterReport(profile, observed, expected) : undefined;
+      if (options.as === "ops") printOperations(session, shown, effects);
       else if (scopeErrors.length > 0) {
         throw new CliError({
           code: "refused",
@@ -109,7 +114,7 @@ export function addCompare(program: Command, cli: CliRun): void {
           diagnostics: scopeErrors,
         });
       } else
-        printRequests(session, shown, options.as, {
+        printRequests(session, { ...shown, effects }, options.as, {
           observed,
           operations: sendable(clear, shown),
           patchId: "compare",
@@ -120,10 +125,8 @@ export function addCompare(program: Command, cli: CliRun): void {
       const differs = shown.operations.length > 0 || shown.findings.some(isUndecided);
       if (!differs) session.remark(`no difference${isAllKnown(shown) ? "" : UNKNOWN}`);
       for (const finding of shown.findings) session.remark(findingNote(finding, (path) => path).text);
-      if (shown.operations.length > 0) {
-        const { effectMessages } = await import("../../../services/resources/read-change.ts");
-        for (const message of effectMessages(profile, observed, expected)) session.remark(`warning: ${message}`);
-      }
+      if (shown.operations.length > 0)
+        await remarkEffects(session, profile, { observed, expected, operations: clear.operations }, effects);
       return differs ? ExitCode.drift : ExitCode.ok;
     },
   });
@@ -215,12 +218,27 @@ interface Compared {
   readonly findings: readonly Finding[];
 }
 
-function printOperations(session: Session, { operations, findings }: Compared): void {
+/** With `effects`, their sentences take the place of the operations in the text. */
+function printOperations(
+  session: Session,
+  { operations, findings }: Compared,
+  effects: FilterReport | undefined,
+): void {
   const lines = operations.map(operationToLine);
-  session.result({ operations: lines, findings }, () => lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
+  const text = (): readonly string[] => effects?.lines ?? lines.map((line) => JSON.stringify(line));
+  session.result({ operations: lines, findings, ...effects?.members }, () =>
+    text()
+      .map((line) => `${line}\n`)
+      .join(""),
+  );
 }
 
-function printRequests(session: Session, shown: Compared, form: ProtocolForm, planned: PlannedOperations): void {
+function printRequests(
+  session: Session,
+  shown: Compared & { readonly effects: FilterReport | undefined },
+  form: ProtocolForm,
+  planned: PlannedOperations,
+): void {
   const written = writeInProtocol(form, planned);
   if (written.kind === "error") {
     const message = `${PROTOCOL_NAMES[form]} cannot express this change`;
@@ -228,7 +246,9 @@ function printRequests(session: Session, shown: Compared, form: ProtocolForm, pl
   }
   const { requests, wholeLists, warnings } = written.value;
   const operations = shown.operations.map(operationToLine);
-  session.result({ operations, findings: shown.findings, requests, wholeLists, warnings }, () => requests.join(""));
+  const result = { operations, findings: shown.findings, requests, wholeLists, warnings, ...shown.effects?.members };
+  session.result(result, () => requests.join(""));
+  for (const line of shown.effects?.lines ?? []) session.remark(line);
   for (const warning of warnings ?? []) session.remark(`warning: ${warning}`);
   if (JSON.stringify(operations).includes('"keyId":"this-run"'))
     session.remark("warning: the output contains secrets in clear text");

@@ -56,16 +56,17 @@ interface ListProps {
 function WarningList({ warnings, opensWithSummary = false }: ListProps): ReactNode {
   return (
     <ul className="lines">
-      {warnings.map(({ text, details, moreDetails }, index) => {
+      {warnings.map(({ text, findings, details, moreDetails }, index) => {
         const line = <Sentence>{text}</Sentence>;
         const head = opensWithSummary && index === 0 ? <strong>{line}</strong> : line;
+        const summary = findings === undefined ? head : counted(details.length + moreDetails, "more finding");
         return (
           <li key={index}>
-            {details.length === 0 ? (
-              head
-            ) : (
+            {(findings !== undefined || details.length === 0) && head}
+            {findings !== undefined && <Lines lines={findings} />}
+            {details.length > 0 && (
               <details>
-                <summary>{head}</summary>
+                <summary>{summary}</summary>
                 <Lines lines={moreDetails === 0 ? details : [...details, `and ${String(moreDetails)} more`]} />
               </details>
             )}

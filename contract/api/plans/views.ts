@@ -298,6 +298,7 @@ export const planReviewPage = z
       .array(
         z.object({
           text: z.string(),
+          findings: strings.optional().describe("The first findings about a filter. `details` has the others."),
           details: strings.describe("The warnings that `text` summarizes; empty for a single warning."),
           moreDetails: z.int().describe("The number of further details, which are among `warnings` and the last rows."),
         }),

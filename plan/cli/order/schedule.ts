@@ -17,7 +17,7 @@ import { type DataNode, NO_CHILDREN, childrenOf, findNode } from "../../../model
 import { withIdleOrdersAsShown } from "../idle-orders.ts";
 import { type LineEdit, lineEdits } from "../line-edits.ts";
 import type { PlacedLine } from "../placed-lines.ts";
-import { TooComplexError } from "../policy/diagrams.ts";
+import { TooComplexError } from "../../filters/diagrams.ts";
 import { RoundEdits, pathsToAbandon } from "./cut-rules.ts";
 import { createHeld } from "./detours.ts";
 import { negateInitialLines } from "./initial-lines.ts";

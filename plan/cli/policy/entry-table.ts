@@ -4,7 +4,7 @@
  * They are the leaves of a tree over the digits of their numbers, and each node remembers the diagram of its range.
  * A change of one entry in 20,000 therefore combines a few diagrams, not 20,000.
  */
-import { type Diagram, type Diagrams, NO_MATCH } from "./diagrams.ts";
+import { type Diagram, type Diagrams, NO_MATCH } from "../../filters/diagrams.ts";
 
 interface Range {
   readonly parts: (Range | undefined)[];

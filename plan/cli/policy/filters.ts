@@ -1,10 +1,25 @@
 /** The lists and route maps of one configuration. Each is evaluated when it is needed, and again only where it changed. */
 import { getOrCreate } from "../../../model/grouped.ts";
-import { BLOCK, type Diagram, type Diagrams, NO_MATCH, PASS } from "./diagrams.ts";
+import { BLOCK, type Diagram, type Diagrams, NO_MATCH, PASS } from "../../filters/diagrams.ts";
 import { EntryTable } from "./entry-table.ts";
 import { LineIndex } from "./line-index.ts";
-import { type FilterName, type FilterPart, type PolicyLine, renamed } from "./policy-lines.ts";
-import { prefixRule } from "./prefix-rule.ts";
+import type { FilterName, FilterPart, PolicyLine } from "./policy-lines.ts";
+
+/** What the single lines of a filter mean. `Filters` combines them. */
+export interface LineMeaning {
+  /** The routes that the first line of an entry matches. */
+  rule(part: FilterPart, line: PolicyLine): Diagram;
+  /** The routes that a `match` line of a map matches. */
+  match(line: PolicyLine, filters: Filters): Diagram;
+  /** Passes every route, with the `set` lines of one entry. */
+  settings(lines: readonly PolicyLine[], filters: Filters): Diagram;
+  /** A called map, or the entries after a `continue`, get the route as `earlier` left it. */
+  series(earlier: Diagram, later: Diagram): Diagram;
+  /** The result for a route that no entry matches after this `continue`. */
+  afterLastEntry(line: PolicyLine): Diagram;
+  /** The result of a filter without entries. */
+  withoutEntries(filter: FilterName, isDefined: boolean): Diagram;
+}
 
 interface Filter {
   readonly entries: LineIndex<number, PolicyLine>;
@@ -17,17 +32,16 @@ interface Filter {
 
 export class Filters {
   readonly #diagrams: Diagrams;
-  readonly #rules: Map<string, Diagram>;
+  readonly #meaning: LineMeaning;
   readonly #filters = new Map<string, Filter>();
   readonly #remarks = new LineIndex<string, PolicyLine>();
   readonly #unnumbered = new LineIndex<string, PolicyLine>();
   readonly #users = new LineIndex<string, PolicyLine>();
   readonly #clauses = new LineIndex<string, FilterPart>();
 
-  /** `rules` remembers the diagrams of prefix rules, for all configurations. */
-  constructor(diagrams: Diagrams, rules: Map<string, Diagram>) {
+  constructor(diagrams: Diagrams, meaning: LineMeaning) {
     this.#diagrams = diagrams;
-    this.#rules = rules;
+    this.#meaning = meaning;
   }
 
   put(line: PolicyLine, isPresent: boolean): void {
@@ -69,9 +83,9 @@ export class Filters {
 
   #firstPlainEntryPermits(id: string): boolean {
     for (const lines of this.entriesOf(id)) {
-      const head = lines.find(({ part }) => part?.role === "entry")?.part;
+      const head = lines.find(({ part }) => part?.role === "entry");
       const isPlain = lines.every(({ part }) => part?.role === undefined || ["entry", "set"].includes(part.role));
-      if (head !== undefined && isPlain && this.#rule(head) === PASS) return head.permits;
+      if (head?.part !== undefined && isPlain && this.#meaning.rule(head.part, head) === PASS) return head.part.permits;
     }
     return false;
   }
@@ -87,15 +101,27 @@ export class Filters {
     return all;
   }
 
-  diagramOf({ id, source }: FilterName): Diagram {
+  diagramOf(name: FilterName): Diagram {
+    const { id } = name;
     const filter = this.#filter(id);
     if (filter.diagram !== undefined) return filter.diagram;
     // The result for a map that calls itself.
     filter.diagram = BLOCK;
     if (filter.entries.size > 0) filter.diagram = this.#diagrams.first(filter.table.from(0), BLOCK);
     else if (this.#unnumbered.has(id)) filter.diagram = this.#diagrams.condition(id);
-    else if ((this.#remarks.has(id) ? source.empty : source.missing) === "permit") filter.diagram = PASS;
+    else filter.diagram = this.#meaning.withoutEntries(name, this.#remarks.has(id));
     return filter.diagram;
+  }
+
+  diagramOfGate(gate: readonly FilterName[] | "closed"): Diagram {
+    if (gate === "closed") return BLOCK;
+    return gate.reduce<Diagram>((all, filter) => this.#diagrams.series(all, this.diagramOf(filter)), PASS);
+  }
+
+  /** The routes that one of these lists permits. */
+  permittedByAny(names: readonly FilterName[]): Diagram {
+    const lists = names.map((each) => this.diagramOf(each));
+    return lists.reduce((any, list) => this.#diagrams.choice(any, PASS, list));
   }
 
   #filter(id: string): Filter {
@@ -119,43 +145,20 @@ export class Filters {
 
   #entry(filter: Filter, seq: number): Diagram {
     const lines = [...filter.entries.at(seq)].sort((a, b) => (a.text < b.text ? -1 : 1));
-    const head = lines.find(({ part }) => part?.role === "entry")?.part;
-    if (head === undefined) return NO_MATCH;
-    const matches = lines.filter(({ part }) => part?.role === "match").map((line) => this.#condition(line));
-    const result = head.permits ? this.#permitted(filter, lines) : BLOCK;
-    return [this.#rule(head), ...matches].reduce((inner, condition) => this.#diagrams.guard(condition, inner), result);
-  }
-
-  #rule({ filter: { source }, value }: FilterPart): Diagram {
-    if (value === undefined || source.any?.includes(value) === true) return PASS;
-    const text = `${source.kind} ${value}`;
-    const isPrefix = source.prefixes === true && this.#diagrams.isExact;
-    return getOrCreate(
-      this.#rules,
-      text,
-      () => (isPrefix ? prefixRule(this.#diagrams, value) : undefined) ?? this.#diagrams.condition(text),
-    );
-  }
-
-  #condition(line: PolicyLine): Diagram {
-    const [use] = line.uses;
-    if (use?.isVariant !== false) return this.#diagrams.condition(this.#byContent(line));
-    const lists = line.uses.map((each) => this.diagramOf(each));
-    return lists.reduce((any, list) => this.#diagrams.first(this.#diagrams.guard(any, PASS), list));
-  }
-
-  /** The line with the content of its list in place of the name, so that a copy of the list means the same. */
-  #byContent({ text, uses: [use] }: PolicyLine): string {
-    return use === undefined ? text : renamed(text, use, String(this.diagramOf(use).id));
+    const head = lines.find(({ part }) => part?.role === "entry");
+    if (head?.part === undefined) return NO_MATCH;
+    const matches = lines.filter(({ part }) => part?.role === "match").map((line) => this.#meaning.match(line, this));
+    const result = head.part.permits ? this.#permitted(filter, lines) : BLOCK;
+    const conditions = [this.#meaning.rule(head.part, head), ...matches];
+    return conditions.reduce((inner, condition) => this.#diagrams.guard(condition, inner), result);
   }
 
   #permitted(filter: Filter, lines: readonly PolicyLine[]): Diagram {
     const inRole = (role: FilterPart["role"]): readonly PolicyLine[] => lines.filter(({ part }) => part?.role === role);
-    const settings = inRole("set").map((line) => [line.part?.value ?? "", this.#byContent(line)] as const);
     const calls = inRole("call").flatMap(({ uses }) => uses.map((use) => this.#called(use)));
-    const later = inRole("continue").flatMap(({ part }) => (part === undefined ? [] : this.#continued(filter, part)));
-    const own = this.#diagrams.passWith(Object.fromEntries(settings));
-    return [...calls, ...later].reduce((earlier, next) => this.#diagrams.series(earlier, next), own);
+    const later = inRole("continue").map((line) => this.#continued(filter, line));
+    const own = this.#meaning.settings(inRole("set"), this);
+    return [...calls, ...later].reduce((earlier, next) => this.#meaning.series(earlier, next), own);
   }
 
   /** A call of a missing map is skipped. */
@@ -164,11 +167,10 @@ export class Filters {
     return this.has(map.id) ? diagram : PASS;
   }
 
-  /** Platforms disagree on a route that no later entry matches, so both results must be safe. */
-  #continued({ table, entries }: Filter, { seq = 0, value }: FilterPart): Diagram {
-    const next = Math.max(seq + 1, Number(value ?? 0));
+  #continued({ table, entries }: Filter, line: PolicyLine): Diagram {
+    const next = Math.max((line.part?.seq ?? 0) + 1, Number(line.part?.value ?? 0));
     const later = table.from(next);
     if (later === NO_MATCH && entries.keys().every((each) => each < next)) return PASS;
-    return this.#diagrams.first(later, this.#diagrams.condition("passes after the last entry"));
+    return this.#diagrams.first(later, this.#meaning.afterLastEntry(line));
   }
 }

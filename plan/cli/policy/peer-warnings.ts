@@ -5,7 +5,7 @@ import { sortNaturally } from "../../../model/natural-order.ts";
 import { namesText } from "../../text/value-text.ts";
 import type { Script } from "../order/script.ts";
 import type { Channel } from "./channels.ts";
-import type { Diagram, Outcome } from "./diagrams.ts";
+import type { Diagram, Outcome } from "../../filters/diagrams.ts";
 import type { PolicyJudge } from "./policy-judge.ts";
 import type { PeerScope } from "./policy-lines.ts";
 import { MAX_NAMES, channelText, peerCommand } from "./refresh.ts";

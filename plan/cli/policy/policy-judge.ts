@@ -5,11 +5,12 @@
 import type { PeerSource } from "../../../codec/cli/policy-source.ts";
 import { getOrCreate } from "../../../model/grouped.ts";
 import { type Channel, Channels } from "./channels.ts";
-import { BLOCK, type Diagram, Diagrams, type Outcome, PASS } from "./diagrams.ts";
+import { type Diagram, Diagrams, type Outcome } from "../../filters/diagrams.ts";
 import { Filters } from "./filters.ts";
 import { LineIndex } from "./line-index.ts";
 import { type PolicyLine, ownFilterId } from "./policy-lines.ts";
 import { type Gate, RoutingPolicy, changedBetween } from "./routing-policy.ts";
+import { TextMeaning } from "./text-meaning.ts";
 
 export interface Harm {
   /** `early`: the channel opens while routes can still take it to or from a channel that the new policy closes. */
@@ -41,10 +42,10 @@ export class PolicyJudge {
     isExact: boolean,
   ) {
     this.#diagrams = new Diagrams(isExact);
-    const rules = new Map<string, Diagram>();
-    this.old = new RoutingPolicy(peers, new Filters(this.#diagrams, rules), old);
-    this.now = new RoutingPolicy(peers, new Filters(this.#diagrams, rules), old);
-    this.goal = new RoutingPolicy(peers, new Filters(this.#diagrams, rules), goal);
+    const meaning = new TextMeaning(this.#diagrams);
+    this.old = new RoutingPolicy(peers, new Filters(this.#diagrams, meaning), old);
+    this.now = new RoutingPolicy(peers, new Filters(this.#diagrams, meaning), old);
+    this.goal = new RoutingPolicy(peers, new Filters(this.#diagrams, meaning), goal);
     this.#channels = new Channels([this.old, this.goal], peers?.families);
     for (const channel of this.#channels.all) this.#classify(channel);
     const changed = changedBetween(this.old, this.goal);
@@ -120,8 +121,7 @@ export class PolicyJudge {
 
   #diagramOf(channel: Channel, policy: RoutingPolicy): Diagram | undefined {
     const gate = channel.gateIn(policy);
-    if (gate === "closed") return BLOCK;
-    return gate?.reduce<Diagram>((all, filter) => this.#diagrams.series(all, policy.filters.diagramOf(filter)), PASS);
+    return gate === undefined ? undefined : policy.filters.diagramOfGate(gate);
   }
 
   #linesOf(change: PolicyChange): readonly PolicyLine[] {

@@ -38,7 +38,9 @@ export function withEffectsOf(role: StepRole, { header, sections }: StepDocument
 function withDuration(effect: SectionEffect, { name, until }: StepRole): SectionEffect {
   const isState = !WRITE_EFFECTS.has(effect.kind) && effect.kind !== "policy" && effect.kind !== "unknown";
   if (until === undefined || !isState) return effect;
-  return { ...effect, message: `${effect.message} from ${name} until ${until}` };
+  const duration = ` from ${name} until ${until}`;
+  const filter = effect.filter && { ...effect.filter, subject: effect.filter.subject + duration };
+  return { ...effect, message: effect.message + duration, ...(filter && { filter }) };
 }
 
 export function isPlainWayBack(step: StepDocuments | undefined, back: StepDocuments | undefined): boolean {

@@ -1,5 +1,6 @@
 import { isUnrelatedDrift } from "../../../plan/finding.ts";
-import type { PlanHeader, PlanSection } from "../../../plan/documents/plan-document.ts";
+import { type PlanHeader, type PlanSection, effectClasses } from "../../../plan/documents/plan-document.ts";
+import type { EffectClass } from "../../../plan/operation.ts";
 import { parseHeaderDocument } from "../../../plan/documents/read-document.ts";
 import { must } from "../../../graph/documents/typed-documents.ts";
 import { sharedDocument } from "../../../graph/documents/shared-documents.ts";
@@ -48,7 +49,7 @@ export async function storedSection(store: GraphStore, digest: string): Promise<
 export interface SectionFacts extends SectionCounts, Pick<PlanSection, "moduleSet"> {
   /** The parts of management access that planning did not find in the configuration. */
   readonly unidentified: readonly string[];
-  readonly hasUnknownEffects: boolean;
+  readonly effectClasses: readonly EffectClass[];
   readonly leavesDrift: boolean;
 }
 
@@ -61,8 +62,14 @@ export function sectionFacts({ store, caches }: CacheContext, digest: string): P
     const unidentified = section.findings.flatMap((each) =>
       each.kind === "management-path-unknown" ? each.missing : [],
     );
-    const hasUnknownEffects = section.effects?.some(({ kind }) => kind === "unknown") === true;
+    const classes = effectClasses(section.effects);
     const leavesDrift = section.findings.some(isUnrelatedDrift);
-    return { ...countSection(section), moduleSet: section.moduleSet, unidentified, hasUnknownEffects, leavesDrift };
+    return {
+      ...countSection(section),
+      moduleSet: section.moduleSet,
+      unidentified,
+      effectClasses: classes,
+      leavesDrift,
+    };
   });
 }

@@ -57,8 +57,9 @@ export async function headerReviewPage(
   const { forms, warnings, breaks, totals, summary, ...review } = await reviewOf(context, digest, reverts);
   const form = forms[query.form];
   const rows = query.find === "" ? form.rows : findRows(forms.full.blocks, query.find);
-  const foldedWarnings = form.foldedWarnings.map(({ text, details }) => ({
+  const foldedWarnings = form.foldedWarnings.map(({ text, findings, details }) => ({
     text,
+    ...(findings && { findings }),
     details: details.slice(0, MAX_DETAILS),
     moreDetails: Math.max(0, details.length - MAX_DETAILS),
   }));

@@ -6,11 +6,10 @@ import {
   requirementOf,
 } from "../../../../plan/approval/approval-policy.ts";
 import { type TouchedService, consentOf, hasOwnerRules } from "../../../../plan/approval/team-consent.ts";
-import { uncomputedEffects } from "../../../../plan/cli/roles/uncomputed-effects.ts";
 import { compareGoal } from "../../../../plan/device/compare-device.ts";
-import type { PlanDirection, PlanHeader } from "../../../../plan/documents/plan-document.ts";
+import { type PlanDirection, type PlanHeader, effectClasses } from "../../../../plan/documents/plan-document.ts";
 import { classifyOperations } from "../../../../plan/impact.ts";
-import { POLICY_CLASSES, type PolicyClass } from "../../../../plan/operation.ts";
+import { COUNTED_CLASSES, POLICY_CLASSES, type PolicyClass } from "../../../../plan/operation.ts";
 import { changeReader } from "../../../../services/resources/read-change.ts";
 import { sectionFacts } from "../../../base/stored/plan-document.ts";
 import { type DeviceInScope, type ScopeContext, planScope } from "../../../base/stored/plan-scope.ts";
@@ -67,8 +66,8 @@ async function deviceImpact(
   const { store } = context;
   if (isDecommissioned) return ["whole-device", "delete"];
   if (section !== undefined) {
-    const { impact, hasUnknownEffects } = await sectionFacts(context, section);
-    return POLICY_CLASSES.filter((each) => (each === "unknown-effects" ? hasUnknownEffects : each in impact));
+    const facts = await sectionFacts(context, section);
+    return [...COUNTED_CLASSES.filter((each) => each in facts.impact), ...facts.effectClasses];
   }
   if (writes === undefined) return [];
   const [record, desired] = [await store.device(device), await store.desiredDevice(device)];
@@ -83,12 +82,8 @@ async function deviceImpact(
   const rules = { managementPaths: [], sessionReset: new Set(sessionReset), wholeDevice: new Set(wholeDevice) };
   const classes = new Set<PolicyClass>(classifyOperations(operations, rules).map(({ impact }) => impact));
   const meaning = changeReader(profile)(before.value, after.value);
-  if (meaning.effects.length > 0) classes.add("disruptive");
-  const uncomputed =
-    profile?.shell === undefined
-      ? meaning.uncomputed(operations)
-      : uncomputedEffects(profile, before.value, after.value);
-  if (uncomputed.length > 0) classes.add("unknown-effects");
+  if (meaning.effects.some(({ filter, paths }) => filter === undefined || paths.length > 0)) classes.add("disruptive");
+  for (const each of effectClasses([...meaning.effects, ...meaning.uncomputed(operations)])) classes.add(each);
   // Only a session shows the address and the user of management access, so any change may touch it.
   return [...classes, "management-path"];
 }

@@ -1,11 +1,11 @@
 /**
- * A filter as a function from routes to outcomes: an ordered decision diagram with shared nodes.
+ * A filter as a function from routes or packets to outcomes: an ordered decision diagram with shared nodes.
  *
- * A branch asks one question about a route: a bit of its prefix, or a condition that is known only by its text.
+ * A branch asks one question: a bit of the prefix or packet header, or a condition that is known only by its text.
  * `permit 128.0.0.0/1 le 32` is "bit 0 ? pass : no match". Equal functions are the same object, so a comparison of two
- * large lists visits only the routes on which they differ.
+ * large lists visits only the routes on which they differ. A diagram whose leaves are PASS and BLOCK is also a set.
  */
-import { getOrCreate } from "../../../model/grouped.ts";
+import { getOrCreate } from "../../model/grouped.ts";
 import { PairMap } from "./pair-map.ts";
 
 export interface Outcome {
@@ -14,12 +14,12 @@ export interface Outcome {
   readonly settings: Readonly<Record<string, string>>;
 }
 
-interface Leaf extends Outcome {
+export interface Leaf extends Outcome {
   readonly id: number;
   readonly question: number;
 }
 
-interface Branch {
+export interface Branch {
   readonly id: number;
   readonly question: number;
   readonly no: Diagram;
@@ -42,8 +42,8 @@ export const PASS: Leaf = { id: 0, question: NO_QUESTION, verdict: "pass", setti
 export const BLOCK: Leaf = { id: 1, question: NO_QUESTION, verdict: "block", settings: {} };
 export const NO_MATCH: Leaf = { id: 2, question: NO_QUESTION, verdict: "no-match", settings: {} };
 
-/** Lower numbers ask about the prefix. */
-const FIRST_CONDITION = 256;
+/** Lower numbers ask about the prefix or the header. */
+export const FIRST_CONDITION = 512;
 const MAX_DEPTH = 1500;
 const MAX_STEPS = 5_000_000;
 /** Conditions can multiply the size of a diagram; prefixes only add to it. */
@@ -51,6 +51,9 @@ const CONDITION_COST = 10;
 const OUTCOME_COST = 50;
 
 export class TooComplexError extends Error {}
+
+/** The setting of an attribute after two entries have set it. */
+export type JoinSettings = (earlier: string, later: string) => string;
 
 export class Diagrams {
   /** If false, each combination is a condition of its own, so filters are equal only if their entries are. */
@@ -62,11 +65,13 @@ export class Diagrams {
   readonly #first = operator("first", firstMatch);
   readonly #guard = operator("guard", guarded);
   readonly #series = operator("series", (a, b) => this.#inSeries(a, b));
+  readonly #join: JoinSettings;
   #nextId = 3;
   #steps = 0;
 
-  constructor(isExact: boolean) {
+  constructor(isExact: boolean, join: JoinSettings = (_earlier, later) => later) {
     this.isExact = isExact;
+    this.#join = join;
   }
 
   branch(question: number, no: Diagram, yes: Diagram): Diagram {
@@ -100,6 +105,26 @@ export class Diagrams {
   /** A route must pass both. */
   series(a: Diagram, b: Diagram): Diagram {
     return this.#combine(this.#series, a, b, 0);
+  }
+
+  /** `yes` for the members of the set, and `no` for the others. */
+  choice(set: Diagram, yes: Diagram, no: Diagram): Diagram {
+    return this.first(this.guard(set, yes), no);
+  }
+
+  /** `leafOf` gives the result where the outcomes differ. Elsewhere there is no match. */
+  differences(a: Diagram, b: Diagram, leafOf: (a: Outcome, b: Outcome) => Diagram): Diagram {
+    const direct: Operator["direct"] = (one, other) => {
+      if (one === other) return NO_MATCH;
+      return isLeaf(one) && isLeaf(other) ? leafOf(one, other) : undefined;
+    };
+    return this.#combine(operator("differences", direct), a, b, 0);
+  }
+
+  /** Counts work towards the limit. Once that is reached, each call throws TooComplexError. */
+  spend(steps = 1): void {
+    this.#steps += steps;
+    if (this.isExact && this.#steps > MAX_STEPS) throw new TooComplexError();
   }
 
   /** Whether some route, on which the first two diagrams differ, has outcomes that satisfy `test`. */
@@ -140,12 +165,18 @@ export class Diagrams {
   #inSeries(a: Diagram, b: Diagram): Diagram | undefined {
     if (a === BLOCK || b === PASS) return a;
     if (a === PASS || b === BLOCK) return b;
-    return isLeaf(a) && isLeaf(b) ? this.passWith({ ...a.settings, ...b.settings }) : undefined;
+    if (!isLeaf(a) || !isLeaf(b)) return undefined;
+    const settings = { ...a.settings };
+    for (const [name, later] of Object.entries(b.settings)) {
+      const earlier = a.settings[name];
+      settings[name] = earlier === undefined ? later : this.#join(earlier, later);
+    }
+    return this.passWith(settings);
   }
 
   #count(question: number, depth: number): void {
-    this.#steps += question < FIRST_CONDITION ? 1 : CONDITION_COST;
-    if (this.isExact && (this.#steps > MAX_STEPS || depth > MAX_DEPTH)) throw new TooComplexError();
+    if (depth > MAX_DEPTH) this.spend(MAX_STEPS);
+    this.spend(question < FIRST_CONDITION ? 1 : CONDITION_COST);
   }
 }
 
@@ -163,10 +194,10 @@ function guarded(condition: Diagram, result: Diagram): Diagram | undefined {
   return condition.verdict === "pass" ? result : NO_MATCH;
 }
 
-function isLeaf(diagram: Diagram): diagram is Leaf {
+export function isLeaf(diagram: Diagram): diagram is Leaf {
   return diagram.question === NO_QUESTION;
 }
 
-function answered(diagram: Diagram, question: number, side: "no" | "yes"): Diagram {
+export function answered(diagram: Diagram, question: number, side: "no" | "yes"): Diagram {
   return isLeaf(diagram) || diagram.question !== question ? diagram : diagram[side];
 }

@@ -1,0 +1,133 @@
+/** The access lists that a change to an IOS or EOS configuration edits, attaches or detaches. */
+import type { Pattern } from "../../../codec/cli/pattern.ts";
+import { ownText } from "../../../codec/cli/statements.ts";
+import { appendTo } from "../../../model/grouped.ts";
+import type { InstancePath } from "../../../model/path.ts";
+import type { DataTree } from "../../../model/tree.ts";
+import { type PlacedLine, pathOf, shownLine } from "../../cli/placed-lines.ts";
+import type { FilterChange } from "../filter-change.ts";
+import {
+  type EditedList,
+  type ListName,
+  type Place,
+  type Sides,
+  listChanges,
+  listId,
+} from "../packets/list-changes.ts";
+import { PROTOCOLS, only, ruleForAll } from "../packets/packet-rules.ts";
+import { AclConfig, type ListUse, listAt } from "./acl-config.ts";
+import { DEFINITION } from "./object-groups.ts";
+import type { Platform } from "./platforms.ts";
+
+/** One configuration before and after a change. */
+export interface CliChange {
+  readonly platform: Platform;
+  readonly root: Pattern;
+  readonly trees: Sides<DataTree>;
+  /** Of both sides. */
+  readonly lines: readonly PlacedLine[];
+}
+
+/** A changed line without one of these words cannot attach or detach a list. */
+const MAY_USE_LIST = /access|traffic-filter|^(?:snmp-server|tftp-server) /u;
+
+const EOS_ICMPV6 = {
+  rule: { ...ruleForAll(true), identity: "ICMPv6", services: [{ protocol: only(PROTOCOLS.icmpv6) }] },
+  reason: "some models permit ICMPv6 that no entry matches",
+};
+
+export function aclChanges({ platform, root, trees, lines }: CliChange): readonly FilterChange[] {
+  const byList = new Map<string, InstancePath[]>();
+  const definitions: PlacedLine[] = [];
+  const others: PlacedLine[] = [];
+  for (const line of lines) {
+    const top = line.above[0] ?? line;
+    const list = listAt(top);
+    if (list !== undefined) appendTo(byList, listId(list), pathOf(line));
+    else if (DEFINITION.test(ownText(top))) definitions.push(line);
+    else if (MAY_USE_LIST.test(shownLine(line).replace(/^switchport .*/u, ""))) others.push(line);
+  }
+  if (byList.size + definitions.length + others.length === 0) return [];
+  const before = new AclConfig(platform, root, trees.before);
+  const after = new AclConfig(platform, root, trees.after, before);
+  const configs = { before, after };
+  const all = [...new Map([...before.lists, ...after.lists]).values()];
+  const pathsOf = (list: ListName): readonly InstancePath[] => [
+    ...(byList.get(listId(list)) ?? []),
+    ...(definitions.length > 0 && namesEditedDefinition(configs, list) ? definitions.map(pathOf) : []),
+  ];
+  const mentions = { before: before.mentions(all), after: after.mentions(all) };
+  const edited = all.flatMap((list): EditedList | [] => {
+    const paths = pathsOf(list);
+    const exists = { before: before.lists.has(listId(list)), after: after.lists.has(listId(list)) };
+    const uses = mentions.after.filter((use) => listId(use) === listId(list));
+    return paths.length === 0
+      ? []
+      : { ...list, exists, paths, otherUses: [...new Set(uses.map(({ label }) => label))] };
+  });
+  return listChanges({
+    edited,
+    places: [...attachedPlaces(platform, configs), ...lostGuards(mentions)],
+    rulesOf: (side, list) => configs[side].rulesOf(list),
+    possibleRules: (version) => (platform === "eos" && version === "ipv6" ? EOS_ICMPV6 : undefined),
+  });
+}
+
+/** The identity of a rule has the lines of the groups that it names, after its own. */
+function namesEditedDefinition({ before, after }: Sides<AclConfig>, list: ListName): boolean {
+  const contents = (config: AclConfig): string =>
+    config
+      .rulesOf(list)
+      .flatMap(({ identity }) => identity.split("\n").slice(1).filter(Boolean))
+      .join("\n");
+  return contents(before) !== contents(after);
+}
+
+function attachedPlaces(platform: Platform, configs: Sides<AclConfig>): readonly Place[] {
+  const old = new Map(configs.before.attachments().map((use) => [use.id, use]));
+  const next = new Map(configs.after.attachments().map((use) => [use.id, use]));
+  return [...new Map([...old, ...next])].flatMap(([id, { label, version, line }]): Place | [] => {
+    const uses = { before: old.get(id), after: next.get(id) };
+    const block = line.above[0] && ownText(line.above[0]);
+    const isBlockGone = uses.after === undefined && block !== undefined && !configs.after.hasBlock(block);
+    if (isBlockGone && label.startsWith("interface ")) return [];
+    const lines = [uses.before, uses.after].flatMap((use) => use?.line ?? []);
+    const isSame = lines.length === 2 && new Set(lines.map(shownLine)).size === 1;
+    return {
+      label,
+      version,
+      names: { before: uses.before?.name, after: uses.after?.name },
+      paths: isSame ? [] : lines.map(pathOf),
+      doubt: isSame ? undefined : placeDoubt(platform, label, uses, isBlockGone),
+    };
+  });
+}
+
+function placeDoubt(
+  platform: Platform,
+  label: string,
+  { before, after }: Sides<ListUse | undefined>,
+  isBlockGone: boolean,
+): string | undefined {
+  if (isBlockGone && label.startsWith("line ")) return "the terminal lines are grouped differently";
+  const isBuiltIn = (use: ListUse | undefined): boolean =>
+    use === undefined || use.name === "default-control-plane-acl";
+  if (platform === "eos" && label.includes("control-plane") && (isBuiltIn(before) || isBuiltIn(after)))
+    return "the built-in list of the control plane is not in the configuration";
+  const [old, next] = [before, after].map((use) => use && shownLine(use.line).endsWith(" vrf-also"));
+  return old !== undefined && next !== undefined && old !== next ? "vrf-also" : undefined;
+}
+
+/** Such a line may name its list in several ways, and the service may go with it. */
+function lostGuards({ before, after }: Sides<readonly ListUse[]>): readonly Place[] {
+  const kept = new Set(after.map(({ id }) => id));
+  return before
+    .filter(({ id, role }) => role === "guard" && !kept.has(id))
+    .map(({ label, version, name, line }) => ({
+      label,
+      version,
+      names: { before: name, after: name },
+      paths: [pathOf(line)],
+      doubt: `a line of ${label} that names the list is changed or removed`,
+    }));
+}

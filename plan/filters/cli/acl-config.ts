@@ -1,0 +1,159 @@
+/** The access lists of one IOS or EOS configuration, and the lines that use them. */
+import type { Pattern } from "../../../codec/cli/pattern.ts";
+import { STEP } from "../../../codec/cli/lists/entries.ts";
+import { ownText, statementsIn } from "../../../codec/cli/statements.ts";
+import { appendTo, getOrCreate } from "../../../model/grouped.ts";
+import { type DataTree, childrenIn } from "../../../model/tree.ts";
+import { type PlacedLine, blocksAround, linesFrom, nestedText, shownLine } from "../../cli/placed-lines.ts";
+import type { IpVersion } from "../fields.ts";
+import { type ListName, listId } from "../packets/list-changes.ts";
+import { NEIGHBOR_DISCOVERY, type PacketRule, ruleForAll } from "../packets/packet-rules.ts";
+import { readAclEntry } from "./acl-entry.ts";
+import { DEFINITION, ObjectGroups } from "./object-groups.ts";
+import type { Platform } from "./platforms.ts";
+
+export interface ListUse extends ListName {
+  /** It identifies the use on both sides of a change. */
+  readonly id: string;
+  readonly label: string;
+  readonly line: PlacedLine;
+  /** `filter`: without the line, all packets pass. `guard`: it restricts a service in another way. */
+  readonly role: "filter" | "guard" | "other";
+}
+
+const LIST = /^(?:(?:ip|(?<ipv6>ipv6)) access-list (?:standard |extended )?(?<name>\S+)|access-list (?<number>\d+))$/u;
+/** Other numbers are lists of MAC addresses or other protocols. */
+const IP_NUMBER = /^(?:1?\d?\d|1[3-9]\d\d|2[0-6]\d\d)$/u;
+const NO_ENTRY = /^(?:remark\b|!|(?:counters|statistics) per-entry)/u;
+const NUMBERED = /^(?:(?:sequence )?(?<seq>\d+) +)?(?<rule>.*?)(?: sequence (?<last>\d+))?$/su;
+
+const ATTACHMENT =
+  /^(?<place>(?:(?:interface|line|management|system control-plane|control-plane)\b.*) > |ip http )(?:ip |(?<ipv6>ipv6) )?(?:access-group|access-class|traffic-filter) (?:ipv4 |(?<named>ipv6) )?(?<name>\S+)(?<rest>.*)$/u;
+const GUARD = /^(?:snmp-server|ntp|ip ssh|ip http|login|netconf|restconf|username|tftp-server) /u;
+/** Any word may be a name, but a number is one only after these. */
+const BEFORE_NUMBER =
+  /(?:list|address|access|acl|access-\w+|filter|boundary|R[OW]|peer|serve|-only|source|group-\w+)$/u;
+const NO_USE = /^(?:description|remark|banner|!)|\bdescription /u;
+
+/** The list that a top-level line defines. */
+export function listAt(top: Pick<PlacedLine, "pattern" | "node">): ListName | undefined {
+  if (!/access-list/u.test(top.pattern.name)) return undefined;
+  const { ipv6, name, number } = LIST.exec(ownText(top))?.groups ?? {};
+  if (number !== undefined) return IP_NUMBER.test(number) ? { version: "ipv4", name: number } : undefined;
+  return name === undefined ? undefined : { version: ipv6 === undefined ? "ipv4" : "ipv6", name };
+}
+
+export class AclConfig {
+  readonly lists = new Map<string, ListName>();
+  readonly #platform: Platform;
+  readonly #blocks = new Map<string, PlacedLine[]>();
+  readonly #others: PlacedLine[] = [];
+  readonly #groups: ObjectGroups;
+  readonly #rules = new Map<string, readonly PacketRule[]>();
+  /** For the entries that name no group. Both sides of a change share it. */
+  readonly #parsed: Map<string, readonly PacketRule[]>;
+  #texts: readonly (readonly [line: PlacedLine, text: string])[] | undefined;
+
+  constructor(platform: Platform, root: Pattern, tree: DataTree, other?: AclConfig) {
+    this.#platform = platform;
+    this.#parsed = other === undefined ? new Map<string, readonly PacketRule[]>() : other.#parsed;
+    const definitions = new Map<string, readonly string[]>();
+    for (const statement of statementsIn(root, tree.roots)) {
+      const top = { ...statement, above: [] };
+      const list = listAt(top);
+      if (list !== undefined) {
+        this.lists.set(listId(list), list);
+        appendTo(this.#blocks, listId(list), top);
+      } else if (DEFINITION.test(ownText(top))) definitions.set(ownText(top), memberLines(top));
+      else this.#others.push(top);
+    }
+    this.#groups = new ObjectGroups(definitions);
+  }
+
+  /** A list that is missing or has no entries permits everything. */
+  rulesOf(list: ListName): readonly PacketRule[] {
+    return getOrCreate(this.#rules, listId(list), () => {
+      const lines = (this.#blocks.get(listId(list)) ?? []).flatMap(childLines);
+      const rules = inSequence(lines).flatMap((rule) => this.#read(rule, list.version));
+      if (rules.length === 0) return [ruleForAll(true)];
+      const implied = this.#platform === "ios" && list.version === "ipv6" ? [NEIGHBOR_DISCOVERY] : [];
+      return [...rules, ...implied, ruleForAll(false)];
+    });
+  }
+
+  attachments(): readonly ListUse[] {
+    return this.#lines().flatMap(([line, text]) => attachmentIn(line, text) ?? []);
+  }
+
+  /** Every other line that has the name of one of these lists. */
+  mentions(lists: readonly ListName[]): readonly ListUse[] {
+    const byName = Map.groupBy(lists, ({ name }) => name);
+    return this.#lines().flatMap(([line, text]) => {
+      const words = shownLine(line).split(" ");
+      const named = words.flatMap((word, at) => {
+        const isName =
+          at > 0 && (!/^\d+$/u.test(word) || BEFORE_NUMBER.test(words[at - 1] ?? "") || isListed(words, at));
+        return isName ? (byName.get(word) ?? []) : [];
+      });
+      if (named.length === 0 || NO_USE.test(shownLine(line)) || attachmentIn(line, text) !== undefined) return [];
+      if (isAboutNamesake(line, words)) return [];
+      // A later word may be a community string.
+      const label = blocksAround(line).map(shownLine)[0] ?? words.slice(0, 2).join(" ");
+      return named.map((list) => ({ ...list, id: text, label, line, role: GUARD.test(text) ? "guard" : "other" }));
+    });
+  }
+
+  hasBlock(header: string): boolean {
+    return this.#others.some((top) => ownText(top) === header);
+  }
+
+  #lines(): readonly (readonly [PlacedLine, string])[] {
+    return (this.#texts ??= this.#others.flatMap(linesFrom).map((line) => [line, nestedText(line)] as const));
+  }
+
+  #read(rule: string, version: IpVersion): readonly PacketRule[] {
+    const read = (): readonly PacketRule[] => readAclEntry(rule, version, this.#groups);
+    return /group|time-range/u.test(rule) ? read() : getOrCreate(this.#parsed, `${version} ${rule}`, read);
+  }
+}
+
+export function attachmentIn(line: PlacedLine, text: string): ListUse | undefined {
+  const { place, ipv6, named, name, rest = "" } = ATTACHMENT.exec(text)?.groups ?? {};
+  if (place === undefined || name === undefined) return undefined;
+  const version = (ipv6 ?? named) === undefined ? "ipv4" : "ipv6";
+  const label = `${place.replaceAll(" > ", " ").trimEnd()}${rest.replace(" vrf-also", "")}`;
+  return { version, name, id: `${version} ${label}`, label, line, role: "filter" };
+}
+
+/** `match ip address 1 2`. */
+function isListed(words: readonly string[], at: number): boolean {
+  return words.slice(0, 3).join(" ") === "match ip address" && at > 2;
+}
+
+/** A route map or another kind of list may have the same name. */
+function isAboutNamesake({ above }: PlacedLine, words: readonly string[]): boolean {
+  const isHeader = above.length === 0 && /^(?:route|class|policy)-map$/u.test(words[0] ?? "");
+  const namesOtherKind = words.some((word) => /^(?:prefix|community|filter)-list$|^(?:as-path|route-map)$/u.test(word));
+  return isHeader || (namesOtherKind && !words.includes("list"));
+}
+
+function childLines(block: PlacedLine): readonly string[] {
+  return statementsIn(block.pattern, childrenIn(block.node)).map((line) => ownText(line));
+}
+
+function memberLines(block: PlacedLine): readonly string[] {
+  return childLines(block).filter((line) => !line.startsWith("description "));
+}
+
+/** The rules in the order in which the device tries them. A line without a number follows the one above it. */
+function inSequence(lines: readonly string[]): readonly string[] {
+  let previous = 0;
+  const entries = lines.map((line) => {
+    const { seq, rule = "", last } = NUMBERED.exec(line)?.groups ?? {};
+    const isEntry = !NO_ENTRY.test(rule);
+    previous = Number(seq ?? (isEntry ? last : undefined) ?? previous + (isEntry ? STEP : 0));
+    return { seq: previous, rule, isEntry };
+  });
+  const sorted = entries.filter(({ isEntry }) => isEntry).sort((a, b) => a.seq - b.seq);
+  return sorted.map(({ rule }) => rule);
+}

@@ -1,0 +1,26 @@
+/** What a change to the configuration of a CLI device does to its filters. */
+import type { Dialect } from "../../../codec/cli/dialect.ts";
+import type { DataTree } from "../../../model/tree.ts";
+import type { FilterChange, FilterChanges } from "../filter-change.ts";
+import type { Sides } from "../packets/list-changes.ts";
+import { aclChanges } from "./acl-changes.ts";
+import { differingLines } from "./differing-lines.ts";
+import { EOS_POLICY, type Platform } from "./platforms.ts";
+import { policyChanges } from "./policy-changes.ts";
+
+export function cliFilterChanges(platform: Platform, { root, policy }: Dialect, trees: Sides<DataTree>): FilterChanges {
+  const change = { platform, root, trees, lines: differingLines(root, trees.before.roots, trees.after.roots) };
+  const source = policy ?? (platform === "eos" ? EOS_POLICY : undefined);
+  const forPackets = platform === "ios" || platform === "eos" ? aclChanges(change) : [];
+  const { filters = [], routing = [] } = source === undefined ? {} : policyChanges(change, source);
+  const others = filters.filter(({ kind }) => forPackets.length === 0 || kind !== "access-list");
+  return { filters: [...forPackets.map((list) => asRouteFilter(list, filters) ?? list), ...others], routing };
+}
+
+/** An access list may select routes. It counts as a packet filter unless routing is all that it is used for. */
+function asRouteFilter(list: FilterChange, routeFilters: readonly FilterChange[]): FilterChange | undefined {
+  if (list.kind !== "access list" || !list.usedBy.every((user) => /^(?:route-map|router) /u.test(user)))
+    return undefined;
+  const found = routeFilters.find(({ kind, name }) => kind === "access-list" && name === list.name);
+  return found?.isCovered === true && found.verdict !== "unknown" ? found : undefined;
+}

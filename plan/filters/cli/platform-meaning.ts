@@ -1,0 +1,124 @@
+/** The meaning of filter lines on one platform, as far as it is modelled. Both sides of a change share it. */
+import { getOrCreate, groupBy } from "../../../model/grouped.ts";
+import type { Filters, LineMeaning } from "../../cli/policy/filters.ts";
+import type { FilterName, FilterPart, PolicyLine } from "../../cli/policy/policy-lines.ts";
+import type { Conditions } from "../conditions.ts";
+import { BLOCK, type Diagram, PASS } from "../diagrams.ts";
+import { bitsSet } from "../fields.ts";
+import { VERSION_BIT, prefixRule } from "../prefix-rule.ts";
+import { setting, together } from "../routes/settings.ts";
+import { intersection } from "../sets.ts";
+import * as rules from "./list-rules.ts";
+import type { Platform } from "./platforms.ts";
+
+export interface MeaningContext {
+  readonly conditions: Conditions;
+  readonly platform: Platform;
+  /** What an access list selects. Outside routing protocols it selects packets, as for NAT or policy routing. */
+  readonly purposeOf: (list: FilterName) => "bgp" | "routes" | "packets";
+  /** A line changes what a missing filter does. */
+  readonly missingPolicy: string | undefined;
+}
+
+/** The clauses that test a route with a list in the usual way. */
+const LIST_MATCH = /^match (?:(?<version>ip|ipv6) address|as-path|community|extcommunity|large-community) /u;
+const EXPANDED = /-list (?:expanded|regexp|[1-5]\d\d) /u;
+
+export class PlatformMeaning implements LineMeaning {
+  readonly #context: MeaningContext;
+  readonly #rules = new Map<string, Diagram>();
+
+  constructor(context: MeaningContext) {
+    this.#context = context;
+  }
+
+  rule({ filter, value }: FilterPart, { text }: PolicyLine): Diagram {
+    if (value === undefined || filter.source.any?.includes(value) === true) return PASS;
+    const isExpanded = EXPANDED.test(text);
+    const purpose = filter.source.kind.endsWith("access-list") ? this.#context.purposeOf(filter) : undefined;
+    const meaning = [filter.source.kind, isExpanded, purpose, value].join(" ");
+    return getOrCreate(this.#rules, meaning, () => {
+      const exact =
+        purpose === undefined ? this.#listRule(filter, value, isExpanded) : this.#accessRule(value, purpose);
+      return exact ?? this.#context.conditions.unmodelled(text, meaning);
+    });
+  }
+
+  match(line: PolicyLine, filters: Filters): Diagram {
+    const { conditions, platform } = this.#context;
+    const { diagrams } = conditions;
+    const { text, uses } = line;
+    const usual = LIST_MATCH.exec(text);
+    const version = usual?.groups?.["version"];
+    // Only FRR is known to treat a missing list of communities or AS paths in one way.
+    const isDefined = platform === "frr" || version !== undefined || uses.every(({ id }) => filters.has(id));
+    if (usual === null || uses[0]?.isVariant !== false || !isDefined)
+      return conditions.unmodelled(text, setting(text, contentOf(line, filters)));
+    const needsAll = platform === "eos" && !text.includes(" or-results ") && version === undefined;
+    const lists = needsAll
+      ? intersection(
+          diagrams,
+          uses.map((use) => filters.diagramOf(use)),
+        )
+      : filters.permittedByAny(uses);
+    if (version === undefined) return lists;
+    const isOwnVersion = bitsSet(diagrams, 0, VERSION_BIT[version === "ip" ? "ipv4" : "ipv6"]);
+    const other = `"match ${version} address" on routes of the other IP version`;
+    return diagrams.choice(isOwnVersion, lists, platform === "frr" ? BLOCK : conditions.unmodelled(other));
+  }
+
+  settings(lines: readonly PolicyLine[], filters: Filters): Diagram {
+    const attributes = groupBy(lines, ({ part }) => part?.value ?? "").map((same) => {
+      const settings = same.map((line) => setting(line.text, contentOf(line, filters)));
+      return [same[0].part?.value ?? "", together(settings)] as const;
+    });
+    return this.#context.conditions.diagrams.passWith(Object.fromEntries(attributes));
+  }
+
+  series(earlier: Diagram, later: Diagram): Diagram {
+    return this.#context.conditions.series(earlier, later);
+  }
+
+  afterLastEntry({ text }: PolicyLine): Diagram {
+    const { conditions, platform } = this.#context;
+    return platform === "frr"
+      ? BLOCK
+      : conditions.unmodelled(`${text}, for routes that no later entry matches`, "continue");
+  }
+
+  withoutEntries({ source }: FilterName, isDefined: boolean): Diagram {
+    const { conditions, missingPolicy } = this.#context;
+    if (!isDefined && missingPolicy !== undefined) return conditions.unmodelled(missingPolicy);
+    return (isDefined ? source.empty : source.missing) === "permit" ? PASS : BLOCK;
+  }
+
+  #listRule({ source }: FilterName, rule: string, isExpanded: boolean): Diagram | undefined {
+    const { conditions, platform } = this.#context;
+    if (source.prefixes === true) return prefixRule(conditions.diagrams, rule);
+    if (platform === "other") return undefined;
+    if (source.kind.startsWith("as-path")) return rules.asPathRule(conditions, platform, rule);
+    if (source.kind.startsWith("community"))
+      return (isExpanded ? rules.expandedCommunityRule : rules.communityRule)(conditions, platform, rule);
+    if (isExpanded) return undefined;
+    return (source.kind.startsWith("large") ? rules.largeCommunityRule : rules.extendedCommunityRule)(conditions, rule);
+  }
+
+  #accessRule(rule: string, purpose: ReturnType<MeaningContext["purposeOf"]>): Diagram | undefined {
+    const { conditions, platform } = this.#context;
+    if (purpose === "packets" || platform === "other") return undefined;
+    const own = platform === "frr" ? rules.zebraRule(conditions.diagrams, rule) : undefined;
+    return own ?? rules.wildcardRule(conditions.diagrams, rule, purpose === "bgp" || platform === "frr");
+  }
+}
+
+/** It differs if one of the filters that the line names does. A line may use the values of a list, not only its result. */
+function contentOf({ uses }: PolicyLine, filters: Filters): string {
+  const contents = uses.map((use) => {
+    const rules = filters
+      .entriesOf(use.id)
+      .flatMap((lines) => lines.flatMap(({ part }) => (part?.role === "entry" ? (part.value ?? []) : [])));
+    const values = use.source.prefixes === true ? [] : rules;
+    return [filters.diagramOf(use).id, filters.has(use.id), ...values].join(" ");
+  });
+  return contents.join(" ");
+}

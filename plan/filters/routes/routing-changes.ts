@@ -1,0 +1,101 @@
+/** Compares routing policies for the sessions and lines that use them. Users with the same filters share one result. */
+import { groupBy } from "../../../model/grouped.ts";
+import { sortNaturally } from "../../../model/natural-order.ts";
+import type { InstancePath } from "../../../model/path.ts";
+import type { Conditions } from "../conditions.ts";
+import type { Diagram } from "../diagrams.ts";
+import { differenceOf, unknownDifference } from "../difference.ts";
+import type { IpVersion } from "../fields.ts";
+import type { Difference, RoutingChange, Session } from "../filter-change.ts";
+import { type Sides, attachmentEvent } from "../packets/list-changes.ts";
+import { routeInputs } from "./describe-routes.ts";
+
+export interface NamedFilter {
+  readonly kind: string;
+  readonly name: string;
+}
+
+/** A session, or a line such as `redistribute`, whose filters may differ. */
+export interface PolicyUser {
+  /** Absent for a line, which has a `label` and `versions`. */
+  readonly session?: Session | undefined;
+  readonly label?: string | undefined;
+  readonly versions?: readonly IpVersion[] | undefined;
+  readonly filters: Sides<readonly NamedFilter[]>;
+  /** Users with the same filters and the same `variant` have the same diagrams. */
+  readonly variant: string;
+  readonly diagramOn: (side: "before" | "after") => Diagram;
+  /** The changed nodes of the user itself, and those of its filters. */
+  readonly ownPaths: readonly InstancePath[];
+  readonly filterPaths: () => readonly InstancePath[];
+}
+
+const PREFIX_FAMILY = /^(?:ip|vpn|vpn-ip)(?<version>v[46])(?: (?:multicast|labeled-unicast|vpn))?$/u;
+
+export function routingChanges(conditions: Conditions, users: readonly PolicyUser[]): readonly RoutingChange[] {
+  const same = groupBy(users, ({ session, versions, filters, variant }) =>
+    JSON.stringify([
+      session?.family,
+      session?.direction,
+      versions,
+      namesOf(filters.before),
+      namesOf(filters.after),
+      variant,
+    ]),
+  );
+  return same.map((group) => {
+    const [first] = group;
+    const { before, after } = first.filters;
+    const labels = group.map(({ session, label }) => (session === undefined ? (label ?? "") : sessionText(session)));
+    return {
+      ...userDifference(conditions, first),
+      ...subjectOf(after.length > 0 ? after : before),
+      usedBy: sortNaturally([...new Set(labels)], String),
+      event: attachmentEvent({ before: namesOf(before), after: namesOf(after) }),
+      paths: [...group.flatMap(({ ownPaths }) => ownPaths), ...first.filterPaths()],
+      sessions: group.flatMap(({ session }) => session ?? []),
+    };
+  });
+}
+
+export function compareRoutes(
+  conditions: Conditions,
+  versions: readonly IpVersion[],
+  diagramOn: PolicyUser["diagramOn"],
+): Difference {
+  return differenceOf(conditions, () => ({
+    before: diagramOn("before"),
+    after: diagramOn("after"),
+    inputs: routeInputs(conditions, versions),
+  }));
+}
+
+/** Undefined for a family whose routes are no IP prefixes, such as EVPN. */
+export function versionOfFamily(family: string): IpVersion | undefined {
+  const version = PREFIX_FAMILY.exec(family)?.groups?.["version"];
+  return version === undefined ? undefined : version === "v4" ? "ipv4" : "ipv6";
+}
+
+function userDifference(conditions: Conditions, { session, versions = [], diagramOn }: PolicyUser): Difference {
+  if (session === undefined) return compareRoutes(conditions, versions, diagramOn);
+  const version = versionOfFamily(session.family);
+  if (version !== undefined) return compareRoutes(conditions, [version], diagramOn);
+  const difference = compareRoutes(conditions, ["ipv4", "ipv6"], diagramOn);
+  return difference.verdict === "same" ? difference : unknownDifference([`routes of the family ${session.family}`]);
+}
+
+function subjectOf(filters: readonly NamedFilter[]): NamedFilter {
+  const [first = { kind: "BGP", name: "default policy" }, ...others] = filters;
+  const rest = others.map(({ kind, name }) => (kind === first.kind ? name : `${kind} ${name}`));
+  return { kind: first.kind, name: [first.name, ...rest].join(" and ") };
+}
+
+function namesOf(filters: readonly NamedFilter[]): string | undefined {
+  const { kind, name } = subjectOf(filters);
+  return filters.length === 0 ? undefined : `${kind} ${name}`;
+}
+
+function sessionText({ peer, vrf, family, direction }: Session): string {
+  const place = vrf === undefined ? "" : ` in VRF ${vrf}`;
+  return `peer ${peer}${place} (${family} ${direction})`;
+}

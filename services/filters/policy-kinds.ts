@@ -1,0 +1,138 @@
+/** What a change to the routing policy kinds of a YANG device does: to each edited object, and to its peers and other users. */
+import { type InstancePath, formatInstancePath } from "../../model/path.ts";
+import { BLOCK, type Diagram, PASS } from "../../plan/filters/diagrams.ts";
+import type { Difference, FilterChange, FilterChanges } from "../../plan/filters/filter-change.ts";
+import type { Sides } from "../../plan/filters/packets/list-changes.ts";
+import { type PolicyUser, compareRoutes, routingChanges } from "../../plan/filters/routes/routing-changes.ts";
+import { type ConfigChange, type DeviceObject, SIDES, type Side } from "../../resources/effects/config-change.ts";
+import type { RouteFilter } from "../../resources/kinds/bgp.ts";
+import { type FilterObject, type FilterObjects, specOf, useLabel } from "./kind-objects.ts";
+import { KIND_NAMES, PolicyDiagrams } from "./policy-diagrams.ts";
+
+type Chain = RouteFilter<string>;
+
+const BOTH_VERSIONS = ["ipv4", "ipv6"] as const;
+const IN_SESSION = /(?:neighbor|group)s?\b|bgp\/(?:[\w-]+:)?(?:import|export)\b/u;
+
+export function policyKindChanges(change: ConfigChange, objects: FilterObjects): FilterChanges {
+  const policies = new PolicyDiagrams(objects);
+  const { before, after } = change.of("BGPPeer");
+  const peers = [...after].flatMap(([key, peer]) => {
+    const old = before.get(key);
+    return old === undefined ? [] : sessionUsers(change, objects, policies, { before: old, after: peer });
+  });
+  const inChains = new Set(
+    peers.flatMap(({ filters }) => SIDES.flatMap((side) => filters[side].map(({ name }) => name))),
+  );
+  const others = objects.all
+    .filter((object) => object.kind === "RoutingPolicy" && objects.pathsBehind(object).length > 0)
+    .flatMap((policy) => otherUsers(objects, policies, policy, inChains.has(policy.name)));
+  const users = [...peers, ...others];
+  const reached = new Set(users.flatMap((user) => user.filterPaths()));
+  const filters = objects.all
+    .filter(({ kind, changed }) => kind !== "ACL" && changed.length > 0)
+    .map((object) => ownChange(objects, policies, object, reached));
+  return { filters, routing: routingChanges(policies.conditions, users) };
+}
+
+function ownChange(
+  objects: FilterObjects,
+  policies: PolicyDiagrams,
+  object: FilterObject,
+  reached: ReadonlySet<InstancePath>,
+): FilterChange {
+  const { kind, name, sides, changed } = object;
+  const naming = objects.filtersNaming(object);
+  const uses = objects.usesOf(object, "after");
+  const isInReadAcls =
+    naming.length > 0 && naming.every((each) => each.kind === "ACL" && specOf(each.sides.after) !== undefined);
+  const hasOtherUses = kind !== "RoutingPolicy" && uses.length > 0;
+  return {
+    ...ownDifference(policies, object),
+    kind: KIND_NAMES[kind],
+    name,
+    usedBy: [...new Set([...naming.map((each) => `${KIND_NAMES[each.kind]} ${each.name}`), ...uses.map(useLabel)])],
+    event: sides.before ? (sides.after ? undefined : "deleted") : "created",
+    paths: changed,
+    isCovered: !hasOtherUses && (isInReadAcls || changed.some((path) => reached.has(path))),
+  };
+}
+
+/** By itself, an object that does not exist matches no route. */
+function ownDifference(policies: PolicyDiagrams, { kind, name, sides }: FilterObject): Difference {
+  return compareRoutes(policies.conditions, BOTH_VERSIONS, (side) => {
+    if (sides[side] === undefined) return BLOCK;
+    return kind === "RoutingPolicy" ? aloneDiagram(policies, name, side) : policies.list(kind, name, side);
+  });
+}
+
+/** Whatever follows the policy may accept or reject the routes that it leaves. */
+function aloneDiagram(policies: PolicyDiagrams, name: string, side: Side): Diagram {
+  const next = policies.conditions.unmodelled("the default for routes that the policy leaves undecided");
+  return policies.policy(name, { side, isImport: false }, next);
+}
+
+function sessionUsers(
+  change: ConfigChange,
+  objects: FilterObjects,
+  policies: PolicyDiagrams,
+  peer: Sides<DeviceObject>,
+): readonly PolicyUser[] {
+  return (peer.after.filters ?? []).flatMap((next): PolicyUser | [] => {
+    const { family, direction } = next;
+    const old = peer.before.filters?.find((each) => each.family === family && each.direction === direction);
+    if (old === undefined) return [];
+    const chains = { before: old, after: next };
+    const named = [...new Set([...old.policies, ...next.policies])].flatMap(
+      (name) => policies.find("RoutingPolicy", name) ?? [],
+    );
+    const filterPaths = named.flatMap((policy) => objects.pathsBehind(policy));
+    const isRebound = JSON.stringify(old) !== JSON.stringify(next);
+    if (!isRebound && filterPaths.length === 0) return [];
+    const uses = isRebound ? named.flatMap((policy) => SIDES.flatMap((side) => objects.usesOf(policy, side))) : [];
+    const filtersOf = ({ policies: names }: Chain): PolicyUser["filters"]["after"] =>
+      names.map((name) => ({ kind: KIND_NAMES.RoutingPolicy, name }));
+    return {
+      session: { peer: peer.after.name, vrf: peer.after.vrf, family, direction: direction === "import" ? "in" : "out" },
+      filters: { before: filtersOf(old), after: filtersOf(next) },
+      variant: JSON.stringify(chains),
+      diagramOn: (side) => chainDiagram(change, policies, chains[side], side),
+      ownPaths: uses.filter((path) => change.changesAt(path)),
+      filterPaths: () => filterPaths,
+    };
+  });
+}
+
+function chainDiagram({ family }: ConfigChange, policies: PolicyDiagrams, chain: Chain, side: Side): Diagram {
+  const isImport = chain.direction === "import";
+  // A policy that sees the whole routing table exports only BGP routes by default.
+  const accepted = !isImport && family.exportsRoutingTable ? policies.protocol("bgp") : PASS;
+  const isUnknown = chain.otherwise === "unknown" || chain.mayInherit === true;
+  const known = chain.otherwise === "accept" ? accepted : BLOCK;
+  const last = isUnknown ? policies.conditions.unmodelled("the peer's default or inherited policy") : known;
+  if (chain.hasExpression) return policies.unknownPolicy(chain.policies, side, last, "an expression over policies");
+  return chain.policies.reduceRight<Diagram>((next, name) => policies.policy(name, { side, isImport }, next), last);
+}
+
+/** Such as the export of an IGP, or a peer group without a peer that is read. */
+function otherUsers(
+  objects: FilterObjects,
+  policies: PolicyDiagrams,
+  policy: FilterObject,
+  hasPeers: boolean,
+): readonly PolicyUser[] {
+  const earlier = new Set(objects.usesOf(policy, "before").map(formatInstancePath));
+  const kept = objects.usesOf(policy, "after").filter((path) => earlier.has(formatInstancePath(path)));
+  const filters = [{ kind: KIND_NAMES.RoutingPolicy, name: policy.name }];
+  return kept
+    .filter((path) => !hasPeers || !IN_SESSION.test(formatInstancePath(path)))
+    .map((path) => ({
+      label: useLabel(path),
+      versions: BOTH_VERSIONS,
+      filters: { before: filters, after: filters },
+      variant: "",
+      diagramOn: (side) => aloneDiagram(policies, policy.name, side),
+      ownPaths: [],
+      filterPaths: () => objects.pathsBehind(policy),
+    }));
+}
