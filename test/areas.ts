@@ -139,6 +139,12 @@ export const AREAS: readonly Area[] = [
     story: tests("pipeline", "state"),
   },
   {
+    name: "filters",
+    sources: ["{plan,services}/filters/**", "plan/cli/policy/**"],
+    tests: [...tests("{peers,pipeline,property/filters,vendors}", "filters-*"), ...tests("peers", "frr-filter-*")],
+    story: tests("pipeline", "filters-*"),
+  },
+  {
     name: "resources",
     sources: [
       "resources/**",
@@ -175,7 +181,7 @@ export const AREAS: readonly Area[] = [
   },
   {
     name: "frr",
-    sources: [...CLI_ENGINE, "profiles/frr/**", "client/demo/frr-router.ts"],
+    sources: [...CLI_ENGINE, "plan/filters/**", "profiles/frr/**", "client/demo/frr-router.ts"],
     tests: [
       ...tests("peers", "frr-!(maintenance|checked-changes|resource*)"),
       ...tests("property/cli", "!(short-negations)"),

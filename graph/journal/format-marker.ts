@@ -10,7 +10,7 @@ import { StoreError } from "../store-error.ts";
 import { type Segment, segmentOf } from "./segment.ts";
 
 /** Raise it when an earlier release would misread or ignore something that this one stores. */
-export const FORMAT_VERSION = 19;
+export const FORMAT_VERSION = 20;
 
 const markerSchema = z.object({ body: z.object({ version: z.int(), release: z.string() }) });
 

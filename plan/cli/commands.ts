@@ -33,7 +33,7 @@ export interface Commands {
   /** The lines whose effect and removal the dialect does not know. */
   readonly unmatched: readonly string[];
   readonly warnings: readonly string[];
-  /** The users of each changed list or map, and the reason for temporary ones. */
+  /** The places of new entries, and the reason for temporary lists and values. */
   readonly affected: readonly string[];
   readonly gaps: readonly Gap[];
   /** The commands that interrupt a path which Tenure's session may use. */
@@ -74,7 +74,6 @@ export function commandsBetween(
     commands: [...joinedCommands(script.commands), ...refresh.commands],
     affected: [
       ...lists.places,
-      ...refresh.affected,
       ...detourNotes(script),
       ...edits.flatMap((edit) => temporaryValueNotes(script.task, edit)),
     ],

@@ -76,6 +76,13 @@ export function computedEffects<Effect extends Pick<SectionEffect, "kind">>(
   return effects.filter(({ kind }) => kind !== "unknown");
 }
 
+/** Without the notes that a filter's change has no effect. */
+export function withoutHarmless<Effect extends Pick<SectionEffect, "filter">>(
+  effects: readonly Effect[],
+): readonly Effect[] {
+  return effects.filter(({ filter }) => filter?.verdict !== "same");
+}
+
 /** The classes that a device has by its effects, beside those of its operations. */
 export function effectClasses(effects: readonly Pick<SectionEffect, "kind" | "filter">[] = []): readonly EffectClass[] {
   const has: Readonly<Record<EffectClass, boolean>> = {

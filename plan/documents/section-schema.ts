@@ -93,7 +93,10 @@ export const sectionService = z.strictObject({
 export const sectionFilter = z.strictObject({
   subject: described(text, "Its kind and name."),
   usedBy: described(texts, "The interfaces, peers and other lines at which the findings apply."),
-  verdict: z.enum(["same", "changed", "unknown"]),
+  verdict: described(
+    z.enum(["same", "changed", "unknown"]),
+    "A new or deleted filter without a lasting user counts as same.",
+  ),
   findings: described(texts, "What it newly permits, denies or modifies, each with an example."),
   mayOpen: optional(marker, "It permits something new, or may. The device then has the class opens-filter."),
 });

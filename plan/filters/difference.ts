@@ -3,9 +3,9 @@
  * An input is reported if it has its fate whatever the unmodelled lines do. If such a line decides a fate, the verdict is unknown.
  */
 import type { Conditions } from "./conditions.ts";
-import { type Diagram, type Diagrams, type Outcome, TooComplexError } from "./diagrams.ts";
+import { type Diagram, type Diagrams, type Outcome, PASS, TooComplexError } from "./diagrams.ts";
 import type { Difference, Fate, Packet, Route, Traffic } from "./filter-change.ts";
-import { leavesOf, reachedLeaves, select } from "./sets.ts";
+import { afterBits, leavesOf, leavesWhere, reachedLeaves, select } from "./sets.ts";
 import { settingsDifference } from "./routes/settings.ts";
 
 /** A set that may be empty, because no example was found. */
@@ -87,6 +87,34 @@ function compare(conditions: Conditions, comparison: Comparison): Difference {
     items.map((item) => ({ ...item, before, after })),
   );
   const unknown = [...new Set(described.flatMap((each) => each.unknown))];
+  const fateAt = (leaf: Diagram): Fate => changes.get(leaf)?.fate ?? "same";
+  return {
+    verdict: "unknown",
+    permits: [],
+    denies: [],
+    modifies: [],
+    isAbridged: false,
+    unknown: reasons,
+    mayOpen: true,
+    fateOf: () => "unknown",
+    fatesOfPrefix: () => new Set(["unknown"]),
+  };
+}
+
+function compare(conditions: Conditions, comparison: Comparison): Difference {
+  const { inputs } = comparison;
+  const { fates, changes } = fatesOf(conditions.diagrams, comparison);
+  const described = leavesOf(fates).flatMap((leaf) => {
+    const change = changes.get(leaf);
+    if (change === undefined) return [];
+    const set = select(conditions.diagrams, fates, (node) => node === leaf);
+    return { ...change, ...describe(conditions, inputs, set) };
+  });
+  const withFate = (fate: Fate): readonly Described[] => described.filter((each) => each.fate === fate);
+  const modifies = withFate("modified").flatMap(({ items, before, after }) =>
+    items.map((item) => ({ ...item, before, after })),
+  );
+  const unknown = [...new Set(described.flatMap((each) => each.unknown))];
   const reached = (bits: string, holds: (question: number) => boolean | undefined): ReadonlySet<Fate> => {
     const leaves = reachedLeaves(fates, (question) =>
       question < bits.length ? bits[question] === "1" : holds(question),
@@ -102,10 +130,16 @@ function compare(conditions: Conditions, comparison: Comparison): Difference {
     unknown,
     mayOpen: withFate("permitted").length > 0,
     fateOf: (sample) => {
-      const [fate = "unknown", other] = reached(inputs.bitsOf(sample), (question) => inputs.holds?.(question, sample));
+      const rest = afterBits(fates, inputs.bitsOf(sample));
+      const leaves = reachedLeaves(rest, (question) => inputs.holds?.(question, sample));
+      const [fate = "unknown", other] = new Set(leaves.map(fateAt));
       return other === undefined ? fate : "unknown";
     },
-    fatesOfPrefix: (prefix) => reached(inputs.bitsOf({ prefix }), () => undefined),
+    fatesOfPrefix: (prefix, { passesBefore = false } = {}) => {
+      const bits = inputs.bitsOf({ prefix });
+      const required = passesBefore ? afterBits(comparison.before, bits) : PASS;
+      return new Set(leavesWhere(afterBits(fates, bits), required).map(fateAt));
+    },
   };
 }
 

@@ -55,8 +55,8 @@ export interface Difference {
   readonly mayOpen: boolean;
   /** For a route, it takes absent attributes as empty. */
   readonly fateOf: (sample: Packet | Route) => Fate;
-  /** The fates of the routes with this prefix, whatever their attributes. */
-  readonly fatesOfPrefix: (prefix: string) => ReadonlySet<Fate>;
+  /** The fates of the routes with this prefix, whatever their attributes. `passesBefore`: only of those that pass now. */
+  readonly fatesOfPrefix: (prefix: string, options?: { readonly passesBefore?: boolean }) => ReadonlySet<Fate>;
 }
 
 /** One address family of a BGP session, in one direction. */
@@ -81,6 +81,8 @@ export interface FilterChange extends Difference {
   readonly paths: readonly InstancePath[];
   /** The changes at its users say all that follows from it, so a plan leaves it out. */
   readonly isCovered?: boolean | undefined;
+  /** It is created or deleted, and nothing uses it both before and after. */
+  readonly isIdle?: boolean | undefined;
 }
 
 /** The result of all filters of a session, or of a line such as `redistribute`. Equal results are one. */

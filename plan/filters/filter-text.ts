@@ -43,8 +43,8 @@ function unknownText({ unknown, permits, denies, modifies }: FilterChange): stri
   const effect =
     permits.length + denies.length + modifies.length === 0 ? "the effect is unknown" : "further effects are unknown";
   if (unknown.includes(TOO_LARGE)) return `${effect}: ${TOO_LARGE}`;
-  const lines = unknown.map((line) => JSON.stringify(line));
-  return `${effect}; not modelled: ${namesText(lines, SHOWN_LINES)}`;
+  const more = unknown.length > SHOWN_LINES ? [`and ${unknown.length - SHOWN_LINES} more`] : [];
+  return `${effect}. Not modelled: ${[...unknown.slice(0, SHOWN_LINES), ...more].join("; ")}`;
 }
 
 function modificationText(change: AttributeChange): string {

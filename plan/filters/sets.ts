@@ -1,6 +1,6 @@
 /** Operations on diagrams that are sets: their leaves are PASS and BLOCK. */
 import { getOrCreate } from "../../model/grouped.ts";
-import { BLOCK, type Branch, type Diagram, type Diagrams, type Leaf, PASS, isLeaf } from "./diagrams.ts";
+import { BLOCK, type Branch, type Diagram, type Diagrams, type Leaf, PASS, answered, isLeaf } from "./diagrams.ts";
 
 /** Folds a diagram from its leaves up, visiting each node once. `atEnd` gets the first nodes from question `end` on. */
 export function fold<Value>(
@@ -66,6 +66,33 @@ export function nodesOf(root: Diagram, end = Infinity): ReadonlySet<Diagram> {
 
 export function leavesOf(root: Diagram): readonly Leaf[] {
   return [...nodesOf(root)].filter(isLeaf);
+}
+
+/** What remains of a diagram once the questions from `first` on have these answers, as 0 and 1. */
+export function afterBits(root: Diagram, bits: string, first = 0): Diagram {
+  let node = root;
+  while (!isLeaf(node) && node.question < first + bits.length)
+    node = bits[node.question - first] === "1" ? node.yes : node.no;
+  return node;
+}
+
+/** The leaves for the inputs that `filter` passes. */
+export function leavesWhere(root: Diagram, filter: Diagram): readonly Leaf[] {
+  const leaves = new Set<Leaf>();
+  const pairs = new Map([["", [root, filter] as const]]);
+  for (const [node, other] of pairs.values()) {
+    if (other === BLOCK) continue;
+    if (isLeaf(node)) {
+      leaves.add(node);
+      continue;
+    }
+    const question = Math.min(node.question, other.question);
+    for (const side of ["no", "yes"] as const) {
+      const pair = [answered(node, question, side), answered(other, question, side)] as const;
+      pairs.set(`${pair[0].id} ${pair[1].id}`, pair);
+    }
+  }
+  return [...leaves];
 }
 
 /** The leaves that an input can reach. A question without an answer leads to both sides. */

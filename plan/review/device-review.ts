@@ -147,7 +147,7 @@ function isVlanMove({ message, operations: paths }: SectionEffect, operations: r
 }
 
 function effectNote({ kind, message, filter }: SectionEffect): Note {
-  if (filter?.verdict === "same") return note(`${filter.subject}: ${filter.findings.join("; ")}`);
+  if (filter?.verdict === "same") return filter.findings.length === 0 ? bookkeeping(note(message)) : note(message);
   if (filter !== undefined)
     return { ...warning(filter.subject, filter.mayOpen ? "filters may permit more" : "filters change"), filter };
   if (kind === "policy" || kind === "unknown") return note(message);

@@ -96,7 +96,7 @@ function attachedPlaces(
 
 /** Platforms combine the lists of one interface in different ways. An edit of one is still compared by itself. */
 function chainedPlaces(place: Omit<Place, "names">, attachments: readonly Attachment[]): readonly Place[] {
-  const doubt = place.paths.length > 0 ? "the interface has several lists in this direction" : undefined;
+  const doubt = place.paths.length > 0 ? "several lists in one direction of an interface" : undefined;
   const names = new Set(attachments.map(({ name }) => name));
   return Array.from(names, (name) => ({ ...place, names: { before: name, after: name }, doubt }));
 }

@@ -8,19 +8,40 @@ import type { Effect } from "../../resources/effects/find-effects.ts";
 
 export function filterEffects({ filters, routing }: FilterChanges): readonly ChangeEffect[] {
   const shown = [...filters.filter(({ isCovered }) => isCovered !== true), ...routing];
-  return shown.flatMap((change): ChangeEffect | [] => {
-    const { verdict, usedBy, event } = change;
-    // Nothing can have depended on it, or will.
-    if (usedBy.length === 0 && event !== undefined) return [];
-    const subject = subjectText(change);
-    const findings = findingTexts(change);
-    return {
-      kind: "filter",
-      message: summaryText(headingText(subject, usedBy), findings),
-      paths: verdict === "same" || usedBy.length === 0 ? [] : change.paths,
-      filter: { subject, usedBy, verdict, findings, ...(change.mayOpen && { mayOpen: true }) },
-    };
-  });
+  const effective = indexOf(shown.filter(hasEffect));
+  // An edit that has an effect on one user is not called harmless for another.
+  return shown
+    .filter((change) => hasEffect(change) || !change.paths.some((path) => effective.overlaps(path)))
+    .map((change) => (hasEffect(change) ? effectOf(change) : harmlessEffect(change)));
+}
+
+function hasEffect({ verdict, isIdle }: FilterChange): boolean {
+  return verdict !== "same" && isIdle !== true;
+}
+
+/** A list without a known use is not disruptive, but it may open: a RADIUS server can name it, for example. */
+function effectOf(change: FilterChange): ChangeEffect {
+  const { verdict, usedBy, mayOpen, paths } = change;
+  const subject = subjectText(change);
+  const findings = findingTexts(change);
+  return {
+    kind: "filter",
+    message: summaryText(headingText(subject, usedBy), findings),
+    paths: usedBy.length === 0 ? [] : paths,
+    filter: { subject, usedBy, verdict, findings, ...(mayOpen && { mayOpen }) },
+  };
+}
+
+/** It is stored too, so that an approval does not carry over to a plan in which the filter has gained a user. */
+function harmlessEffect(change: FilterChange): ChangeEffect {
+  const subject = subjectText(change);
+  const findings = change.isIdle === true ? [] : findingTexts(change);
+  return {
+    kind: "filter",
+    message: [subject, ...findings].join(": "),
+    paths: [],
+    filter: { subject, usedBy: [], verdict: "same", findings },
+  };
 }
 
 /** For a YANG device that takes a change in several commits. On a CLI device, the commands show whether there is a gap. */
@@ -44,13 +65,16 @@ export function withoutVagueEffects(
   effects: readonly Effect[],
   { filters, routing }: FilterChanges,
 ): readonly Effect[] {
-  const isDifferent = ({ verdict, isCovered, usedBy }: FilterChange): boolean =>
-    verdict !== "same" && isCovered !== true && usedBy.length > 0;
+  const isDifferent = (change: FilterChange): boolean =>
+    hasEffect(change) && change.isCovered !== true && change.usedBy.length > 0;
   const sameFilters = filters.filter(({ verdict }) => verdict === "same");
-  const paths = [...sameFilters, ...[...filters, ...routing].filter(isDifferent)].flatMap((change) => change.paths);
-  if (paths.length === 0) return effects;
-  const told = new PathIndex<true>();
-  for (const path of paths) told.add(path, true);
-  const isTold = (path: InstancePath): boolean => told.atOrAbove(path).length > 0;
-  return effects.filter((effect) => effect.fact?.code !== "refiltered" || !effect.paths.every(isTold));
+  const told = indexOf([...sameFilters, ...[...filters, ...routing].filter(isDifferent)]);
+  const isTold = ({ paths }: Effect): boolean => paths.length > 0 && paths.every((path) => told.overlaps(path));
+  return effects.filter((effect) => effect.fact?.code !== "refiltered" || !isTold(effect));
+}
+
+function indexOf(changes: readonly FilterChange[]): PathIndex<true> {
+  const index = new PathIndex<true>();
+  for (const { paths } of changes) for (const path of paths) index.add(path, true);
+  return index;
 }

@@ -55,6 +55,7 @@ function ownChange(
     event: sides.before ? (sides.after ? undefined : "deleted") : "created",
     paths: changed,
     isCovered: !hasOtherUses && (isInReadAcls || changed.some((path) => reached.has(path))),
+    isIdle: sides.before === undefined || (sides.after === undefined && !hasOtherUses),
   };
 }
 

@@ -5,6 +5,7 @@ import { NetworkChange } from "../../plan/cli/roles/network-change.ts";
 import { uncomputedEffects } from "../../plan/cli/roles/uncomputed-effects.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import type { WriteSequence } from "../../plan/device/write-sequence.ts";
+import { withoutHarmless } from "../../plan/documents/plan-document.ts";
 import { type ChangeEffect, type ChangeMeaning, sectionEffects } from "../../plan/section/effects.ts";
 import { ConfigChange } from "../../resources/effects/config-change.ts";
 import { distinctEffects } from "../../resources/effects/distinct-effects.ts";
@@ -69,7 +70,7 @@ export function effectMessages(
   before: DataTree,
   after: DataTree,
 ): readonly string[] {
-  return changeReader(profile)(before, after).effects.map(({ message }) => message);
+  return withoutHarmless(changeReader(profile)(before, after).effects).map(({ message }) => message);
 }
 
 /** The paths of the filter entries that a change leaves without a final action. */

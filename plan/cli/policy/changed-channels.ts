@@ -1,6 +1,5 @@
 /** The BGP peers and other lines whose filters differ between two configurations. */
 import type { PeerSource } from "../../../codec/cli/policy-source.ts";
-import { appendTo } from "../../../model/grouped.ts";
 import { type Channel, Channels } from "./channels.ts";
 import type { FilterName } from "./policy-lines.ts";
 import { type Gate, type RoutingPolicy, changedBetween } from "./routing-policy.ts";
@@ -10,8 +9,6 @@ export interface ChangedChannel extends Channel {
   readonly group: string | undefined;
   /** Its filters that change, themselves or through another one. */
   readonly edited: readonly FilterName[];
-  /** The ids of the lists and maps whose lines change. */
-  readonly causes: readonly string[];
   /** It gains or loses a filter. */
   readonly isRebound: boolean;
   /** It has no filter, and the rule for such peers changes (RFC 8212). */
@@ -24,30 +21,26 @@ export function changedChannels(
   old: RoutingPolicy,
   next: RoutingPolicy,
 ): readonly ChangedChannel[] {
-  const causesOf = causesByFilter(old, next);
+  const changed = changedFilters(old, next);
   return new Channels([old, next], peers?.families).all.flatMap((channel) => {
     const { peer } = channel;
     const had = channel.gateIn(old);
     const has = channel.gateIn(next);
     const isKept = peer === undefined ? Array.isArray(had) : old.isUp(peer) && next.isUp(peer);
-    const edited = filtersOf(has).filter(({ id }) => causesOf.has(id));
+    const edited = filtersOf(has).filter(({ id }) => changed.has(id));
     const isRebound = idsOf(had) !== idsOf(has);
     const hasNewDefault = !isRebound && (had === "closed") !== (has === "closed");
     if (!isKept || (edited.length === 0 && !isRebound && !hasNewDefault)) return [];
-    const causes = [...new Set(edited.flatMap(({ id }) => causesOf.get(id) ?? []))];
-    return { ...channel, group: peer && next.groupOf(peer), edited, causes, isRebound, hasNewDefault };
+    return { ...channel, group: peer && next.groupOf(peer), edited, isRebound, hasNewDefault };
   });
 }
 
-/** For each filter, the changed filters that it is or uses. A remark is no change. */
-function causesByFilter(old: RoutingPolicy, next: RoutingPolicy): ReadonlyMap<string, readonly string[]> {
+/** The filters that change, and those that use them. A remark is no change. */
+function changedFilters(old: RoutingPolicy, next: RoutingPolicy): ReadonlySet<string> {
   const changed = changedBetween(old, next).flatMap(({ part, unnumberedIn }) =>
     part?.role === undefined ? (unnumberedIn?.id ?? []) : part.filter.id,
   );
-  const causes = new Map<string, string[]>();
-  for (const cause of new Set(changed))
-    for (const id of next.filters.withDependents([cause])) appendTo(causes, id, cause);
-  return causes;
+  return next.filters.withDependents(changed);
 }
 
 function filtersOf(gate: Gate | undefined): readonly FilterName[] {

@@ -1,8 +1,7 @@
-/** Names the peers that a change of policy affects, and applies it to the routes that they have already exchanged. */
+/** Applies a change of policy to the routes that peers have already exchanged. */
 import type { Variables } from "../../../codec/cli/grammar/term.ts";
 import { filled } from "../../../codec/cli/patterns/template.ts";
 import type { RefreshSource } from "../../../codec/cli/policy-source.ts";
-import { appendTo } from "../../../model/grouped.ts";
 import { sortNaturally } from "../../../model/natural-order.ts";
 import { namesText } from "../../text/value-text.ts";
 import type { Script } from "../order/script.ts";
@@ -14,8 +13,6 @@ import type { PeerScope } from "./policy-lines.ts";
 export interface Refresh {
   /** They follow the last line of the change. */
   readonly commands: readonly Command[];
-  /** The users of each changed list or map. */
-  readonly affected: readonly string[];
   readonly warnings: readonly string[];
   readonly channels: readonly ChangedChannel[];
 }
@@ -23,7 +20,7 @@ export interface Refresh {
 export const MAX_NAMES = 50;
 
 export function refreshAfter(script: Script): Refresh {
-  if (!script.touchesPolicy) return { commands: [], affected: [], warnings: [], channels: [] };
+  if (!script.touchesPolicy) return { commands: [], warnings: [], channels: [] };
   const peers = script.task.dialect.policy?.peers;
   const source = peers?.refresh ?? {};
   const channels = sortNaturally(changedChannels(peers, script.judge.old, script.judge.now), ({ id }) => id);
@@ -35,7 +32,6 @@ export function refreshAfter(script: Script): Refresh {
   const manual = stale.filter((channel) => commandFor(channel, source) === undefined).map(channelText);
   return {
     commands: Array.from(texts, actionCommand),
-    affected: affectedTexts(channels),
     warnings: manual.length === 0 ? [] : [manualRefreshText(manual)],
     channels,
   };
@@ -78,19 +74,6 @@ export function peerCommand(template: string, source: RefreshSource, peer: PeerS
   const instance = new RegExp(source.router ?? "", "u").exec(peer.router)?.groups;
   const [afi, safi = "unicast"] = peer.family.split(" ");
   return filled(template, { ...instance, ...peer, afi, safi, ...more });
-}
-
-function affectedTexts(channels: readonly ChangedChannel[]): readonly string[] {
-  const users = new Map<string, string[]>();
-  for (const channel of channels) {
-    const isBindingOnly = channel.causes.length === 0 && channel.peer !== undefined;
-    for (const cause of isBindingOnly ? ["the peers' filter settings"] : channel.causes)
-      appendTo(users, cause, channelText(channel));
-  }
-  return Array.from(
-    users,
-    ([cause, names]) => `The change to ${cause} affects ${namesText([...new Set(names)], MAX_NAMES)}`,
-  );
 }
 
 export function channelText({ name, peer, direction }: Channel): string {

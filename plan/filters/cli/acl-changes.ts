@@ -33,7 +33,7 @@ const MAY_USE_LIST = /access|traffic-filter|^(?:snmp-server|tftp-server) /u;
 
 const EOS_ICMPV6 = {
   rule: { ...ruleForAll(true), identity: "ICMPv6", services: [{ protocol: only(PROTOCOLS.icmpv6) }] },
-  reason: "some models permit ICMPv6 that no entry matches",
+  reason: "the implicit permit of ICMPv6 that some models have",
 };
 
 export function aclChanges({ platform, root, trees, lines }: CliChange): readonly FilterChange[] {
@@ -109,11 +109,11 @@ function placeDoubt(
   { before, after }: Sides<ListUse | undefined>,
   isBlockGone: boolean,
 ): string | undefined {
-  if (isBlockGone && label.startsWith("line ")) return "the terminal lines are grouped differently";
+  if (isBlockGone && label.startsWith("line ")) return "another grouping of the terminal lines";
   const isBuiltIn = (use: ListUse | undefined): boolean =>
     use === undefined || use.name === "default-control-plane-acl";
   if (platform === "eos" && label.includes("control-plane") && (isBuiltIn(before) || isBuiltIn(after)))
-    return "the built-in list of the control plane is not in the configuration";
+    return "the built-in list of the control plane";
   const [old, next] = [before, after].map((use) => use && shownLine(use.line).endsWith(" vrf-also"));
   return old !== undefined && next !== undefined && old !== next ? "vrf-also" : undefined;
 }
@@ -128,6 +128,6 @@ function lostGuards({ before, after }: Sides<readonly ListUse[]>): readonly Plac
       version,
       names: { before: name, after: name },
       paths: [pathOf(line)],
-      doubt: `a line of ${label} that names the list is changed or removed`,
+      doubt: `the changed or removed line of ${label}`,
     }));
 }

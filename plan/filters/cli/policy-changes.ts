@@ -95,6 +95,7 @@ class PolicyChange {
         event: exists.before ? (exists.after ? undefined : "deleted") : "created",
         paths,
         isCovered: own.length > 0,
+        isIdle: own.length === 0 && exists.before !== exists.after,
       };
     });
     const routing = routingChanges(

@@ -11,7 +11,7 @@ import {
   prefixesOf,
   wildcardsOf,
 } from "../fields.ts";
-import { fold, reachedLeaves, without } from "../sets.ts";
+import { afterBits, fold, without } from "../sets.ts";
 
 /** The addresses of one field of the header. */
 export interface Addresses {
@@ -53,11 +53,7 @@ export function addressesText(diagrams: Diagrams, { set, first, version }: Addre
 
 /** The first of `preferred` that is a member. Otherwise a low address that ends in 1, if there is one. */
 export function exampleAddress({ set, first, version }: Addresses, preferred: readonly string[]): string {
-  const isMember = (address: string): boolean => {
-    const bits = bitsOfAddress(address, version) ?? "";
-    return reachedLeaves(set, (question) => bits[question - first] === "1")[0] === PASS;
-  };
-  const found = preferred.find(isMember);
+  const found = preferred.find((address) => afterBits(set, bitsOfAddress(address, version) ?? "", first) === PASS);
   if (found !== undefined) return found;
   const width = ADDRESS_WIDTH[version];
   let node = set;

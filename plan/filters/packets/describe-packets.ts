@@ -22,11 +22,13 @@ const EXAMPLE_ADDRESSES = {
 const EXAMPLE_NUMBERS: Readonly<Record<NumberField, readonly number[]>> = {
   protocol: [PROTOCOLS.tcp, PROTOCOLS.udp, PROTOCOLS.icmp, 47, 50, 89],
   destinationPort: [443, 80, 22, 8080],
-  icmpType: [8, 128, 0, 3],
+  icmpType: [8, 0, 3],
   icmpCode: [0],
   established: [0],
   sourcePort: [49_152],
 };
+
+const ICMPV6_TYPES = [128, 129, 1];
 
 export function packetInputs(diagrams: Diagrams, version: IpVersion): Inputs {
   return {
@@ -73,9 +75,9 @@ function traffic(diagrams: Diagrams, version: IpVersion, product: Product): Traf
 }
 
 function serviceText(diagrams: Diagrams, { protocol, destinationPort }: Product): string {
-  if (protocol === PASS) return "all traffic";
+  if (protocol === PASS) return "any traffic";
   const protocols = numbersText(diagrams, "protocol", protocol);
-  if (protocols.startsWith("except ")) return `all protocols ${protocols}`;
+  if (protocols.startsWith("except ")) return protocols.replace("except", "protocols other than");
   const name = /^\d/u.test(protocols) ? `protocol ${protocols}` : protocols;
   if (destinationPort === PASS) return name;
   const ports = numbersText(diagrams, "destinationPort", destinationPort);
@@ -109,7 +111,8 @@ function exampleNumber(name: NumberField, product: Product): number {
   const ranges = rangesOf(product[name], HEADER[name]);
   const isMember = (value: number): boolean => ranges.some(({ from, to }) => from <= value && value <= to);
   const lowest = ranges.flatMap(({ from }) => (from === 0 ? [1] : [from]));
-  return [...EXAMPLE_NUMBERS[name], ...lowest].find(isMember) ?? 0;
+  const isIcmpv6 = name === "icmpType" && exampleNumber("protocol", product) === PROTOCOLS.icmpv6;
+  return [...(isIcmpv6 ? ICMPV6_TYPES : EXAMPLE_NUMBERS[name]), ...lowest].find(isMember) ?? 0;
 }
 
 function protocolName(number: number): string | number {

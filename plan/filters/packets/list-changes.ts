@@ -70,8 +70,18 @@ export function listChanges(lists: AccessLists): readonly FilterChange[] {
     const names = { before: list.name, after: list.name };
     const difference = compareLists(conditions, lists, list.version, names);
     const isCovered = usedBy.length === 0 && moved.has(list);
+    const isIdle = event === "created" ? kept.length === 0 : event === "deleted" && usedBy.length === 0;
     return [
-      { ...difference, kind: kindOf(list.version), name: list.name, usedBy, event, paths: list.paths, isCovered },
+      {
+        ...difference,
+        kind: kindOf(list.version),
+        name: list.name,
+        usedBy,
+        event,
+        paths: list.paths,
+        isCovered,
+        isIdle,
+      },
     ];
   });
   const pairs = groupBy(

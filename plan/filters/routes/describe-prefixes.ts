@@ -19,7 +19,7 @@ import {
   versionOf,
 } from "../fields.ts";
 import { ADDRESS, LENGTH, type PrefixRange, VERSION_BIT, routeSet } from "../prefix-rule.ts";
-import { reachedLeaves, without } from "../sets.ts";
+import { afterBits, without } from "../sets.ts";
 
 export interface Prefixes {
   readonly text: string;
@@ -50,8 +50,10 @@ export function describePrefixes(diagrams: Diagrams, set: Diagram, version: IpVe
   const except = rules.length <= 2 ? rules : tree.rulesOf(without(diagrams, routeSet(diagrams, hull), set));
   if (rules.length <= except.length + 1)
     return rules.map((rule) => ({ text: ruleText(rule), example: exampleOf(rule) }));
-  const example = [...EXAMPLES[version], exampleOf(hull)].find((each) => contains(set, each)) ?? exampleOf(first);
-  const exceptions = except.length === 0 ? "" : ` except ${namesText(except.map(ruleText), MAX_EXCEPTIONS)}`;
+  const example =
+    [...EXAMPLES[version], exampleOf(hull)].find((each) => afterBits(set, prefixBits(each)) === PASS) ??
+    exampleOf(first);
+  const exceptions = except.length === 0 ? "" : ` outside ${namesText(except.map(ruleText), MAX_EXCEPTIONS)}`;
   return [{ text: ruleText(hull) + exceptions, example }];
 }
 
@@ -60,11 +62,6 @@ export function prefixBits(prefix: string): Bits {
   const version = versionOf(prefix);
   const bits = bitsOfPrefix(prefix, version) ?? "";
   return VERSION_BIT[version] + bits.padEnd(ADDRESS.width, "0") + numberBits(bits.length, LENGTH.width);
-}
-
-function contains(set: Diagram, prefix: string): boolean {
-  const bits = prefixBits(prefix);
-  return reachedLeaves(set, (question) => bits[question] === "1")[0] === PASS;
 }
 
 class PrefixTree {
@@ -153,7 +150,7 @@ function expanded(rule: PrefixRange): readonly PrefixRange[] {
 
 function ruleText({ version, bits, lengths: { from, to } }: PrefixRange): string {
   const width = ADDRESS_WIDTH[version];
-  if (from === 0 && to === width) return `all ${VERSION_NAMES[version]} routes`;
+  if (from === 0 && to === width) return `any ${VERSION_NAMES[version]} route`;
   const ge = from === bits.length ? "" : ` ge ${from}`;
   const le = to === (ge === "" ? from : width) ? "" : ` le ${to}`;
   return `${addressText(bits, version)}/${bits.length}${ge}${le}`;

@@ -1,5 +1,4 @@
 /** A set of routes as prefixes and attributes, each with an example: `10.0.0.0/8 le 24 without community 64500:1`. */
-import { namesText } from "../../text/value-text.ts";
 import type { Conditions } from "../conditions.ts";
 import { BLOCK, type Diagram, FIRST_CONDITION, PASS, isLeaf } from "../diagrams.ts";
 import type { Doubt, Inputs } from "../difference.ts";
@@ -47,7 +46,7 @@ function* describeRoutes(
     const attributes = simplestAttributes(conditions, terms);
     const qualifier = termsText(terms);
     if (attributes === undefined) {
-      yield { doubt: `no example was found of a route ${qualifier}` };
+      yield { doubt: `whether there can be a route ${qualifier}` };
       continue;
     }
     for (const { text, example } of versions.flatMap((version) => describePrefixes(diagrams, head, version)))
@@ -112,7 +111,9 @@ function termText(literals: Term): string {
   const term = literals.filter(({ test, holds }) => holds || !hasProtocol || test.attribute !== "protocol");
   const clause = (word: string, holds: boolean): readonly string[] => {
     const texts = term.flatMap((each) => (each.holds === holds ? each.test.text : []));
-    return texts.length === 0 ? [] : [`${word} ${namesText(texts.toSorted(), SHOWN_LITERALS)}`];
+    const more = texts.length > SHOWN_LITERALS ? [`${texts.length - SHOWN_LITERALS} more`] : [];
+    const shown = [...texts.toSorted().slice(0, SHOWN_LITERALS), ...more];
+    return texts.length === 0 ? [] : [`${word} ${shown.join(holds ? " and " : " or ")}`];
   };
-  return [...clause("with", true), ...clause("without", false)].join(" and ");
+  return [...clause("with", true), ...clause("without", false)].join(" but ");
 }

@@ -11,6 +11,7 @@ import {
   computedEffects,
 } from "../../../../plan/documents/plan-document.ts";
 import { withoutMarks } from "../../../../plan/review/services/inherited.ts";
+import { FILTER_KINDS } from "../../../../resources/effects/find-effects.ts";
 import type { DeviceWrites, RevisionBody } from "../../../../services/desired-state.ts";
 import type { CacheKind } from "../../../base/caches.ts";
 import { jsonDigest } from "../../../base/json-digest.ts";
@@ -149,6 +150,8 @@ async function deviceParts(
   return { devices: parts, sections };
 }
 
+const ABOUT_FILTERS: ReadonlySet<string> = new Set(["filter", "policy", ...FILTER_KINDS]);
+
 export async function readPart(
   { schemaOf }: PartsContext,
   section: PlanSection,
@@ -159,10 +162,14 @@ export async function readPart(
   const effects = computedEffects(section.effects);
   const change = { ...without(section, derived), state, effects: effects.length === 0 ? undefined : effects };
   const findings = section.findings.filter(concernsChange).map(withoutCause);
+  const beside = effects.filter(({ kind }) => !ABOUT_FILTERS.has(kind));
+  const impact = without(section.impact, ["disruptive"]);
   return {
     name: section.name,
     desired: writes && jsonDigest(writes),
     read: jsonDigest(isIdle(section) ? [] : { ...change, findings }),
+    comparesFilters: effects.some(({ filter }) => filter !== undefined),
+    readBesideFilters: jsonDigest({ ...change, findings, impact, effects: beside }),
     isPredicted: followsWrites(await schemaOf(section.moduleSet), section, writes),
     risks: risksOf(section),
   };

@@ -31,6 +31,9 @@ export interface DevicePart {
   readonly desired: string | undefined;
   /** Digest of its section. Absent if it was not read. */
   readonly read?: string;
+  readonly comparesFilters?: boolean;
+  /** Digest of its section without the effects on filters. */
+  readonly readBesideFilters?: string;
   /** The review showed the operations that follow from desired state, and no others. */
   readonly isPredicted: boolean;
   readonly risks: readonly string[];
@@ -80,13 +83,19 @@ export function partDifference(approved: DevicePart | undefined, now: DevicePart
   if (approved === undefined) return now && "the approved plan had no change here";
   if (now === undefined) return "the approved change is no longer planned";
   if (approved.desired !== now.desired) return "the desired configuration changes in another way";
-  if (approved.read === now.read) return undefined;
+  if (approved.read === now.read || differsByComparedFilters(approved, now)) return undefined;
   if (approved.read !== undefined && now.read !== undefined) return "the operations or their effects have changed";
   if (now.read === undefined)
     return approved.isPredicted ? undefined : "not read, and the approved operations depended on a read";
   if (!approved.isPredicted || !now.isPredicted) return "the operations differ from those shown from desired state";
   const further = now.risks.filter((risk) => !approved.risks.includes(risk));
   return further.length === 0 ? undefined : `the read shows further effects: ${namesText(further, SHOWN_EFFECTS)}`;
+}
+
+/** Plans of format version 19 and earlier compared no filters. Their approval covers the same operations. */
+function differsByComparedFilters(approved: DevicePart, now: DevicePart): boolean {
+  const isEarlier = approved.comparesFilters === false && now.comparesFilters === true;
+  return isEarlier && approved.readBesideFilters === now.readBesideFilters;
 }
 
 function differingKeys(a: ReadonlyMap<string, string>, b: ReadonlyMap<string, string>): readonly string[] {

@@ -4,7 +4,7 @@ import { isWithin, listPathText } from "../../../../model/path.ts";
 import type { Schema } from "../../../../model/schema.ts";
 import { operationChanges } from "../../../../plan/approval/node-changes.ts";
 import { operationsFromDocuments } from "../../../../plan/documents/operation-json.ts";
-import { type PlanSection, computedEffects } from "../../../../plan/documents/plan-document.ts";
+import { type PlanSection, computedEffects, withoutHarmless } from "../../../../plan/documents/plan-document.ts";
 import type { DeviceWrites } from "../../../../services/desired-state.ts";
 
 const RISKY_CLASSES = ["management-path", "whole-device", "session-reset"] as const;
@@ -26,7 +26,7 @@ export function risksOf({ effects, impact, cli, credentials, findings }: PlanSec
   const breaksRule = findings.some(({ kind }) => kind === "validation");
   const deletesUnmanaged = findings.some((each) => each.kind === "unmanaged" && each.effect === "deleted");
   return [
-    ...computedEffects(effects).map(({ message }) => message),
+    ...withoutHarmless(computedEffects(effects)).map(({ message }) => message),
     ...RISKY_CLASSES.filter((name) => (impact[name] ?? 0) > 0),
     ...(cli?.unsure ?? []),
     ...(credentials === undefined ? [] : ["credentials"]),

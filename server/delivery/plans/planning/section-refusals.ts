@@ -3,7 +3,7 @@ import { FailureType } from "../../../../contract/failure.ts";
 import { type ReasonCode, fewReasons } from "../../../../plan/review/reason.ts";
 import { testRefusal } from "../../../../plan/device-test/terms.ts";
 import { unguardedManagementRefusal } from "../../../../plan/text/write-text.ts";
-import { computedEffects } from "../../../../plan/documents/plan-document.ts";
+import { computedEffects, withoutHarmless } from "../../../../plan/documents/plan-document.ts";
 import { RefusedError } from "../../../base/refused-error.ts";
 import type { ServerContext } from "../../../inventory/server-context.ts";
 import type { PlannedChange } from "../pending-change.ts";
@@ -21,7 +21,7 @@ export async function refuseUnsafeTest(context: ServerContext, { request, sectio
   const { port } = request.options.test;
   for (const { name, section } of sections) {
     const stored = await storedSection(context.store, section);
-    const known = computedEffects(stored.effects);
+    const known = withoutHarmless(computedEffects(stored.effects));
     const refusal =
       port === undefined ? testRefusal(name, stored.operations, known) : await portTestRefusal(context, stored, port);
     if (refusal !== undefined) throw new RefusedError(refusal, []);

@@ -1,6 +1,6 @@
 /** A device that could not be read has no section. Its operations and effects come from the change of its desired configuration. */
 import type { DeviceRecord } from "../../../../graph/journal/device-record.ts";
-import { computedEffects } from "../../../../plan/documents/plan-document.ts";
+import { computedEffects, withoutHarmless } from "../../../../plan/documents/plan-document.ts";
 import { appendTo } from "../../../../model/grouped.ts";
 import type { Item } from "../../../../model/item.ts";
 import { isWithin } from "../../../../model/path.ts";
@@ -51,7 +51,7 @@ export async function unreadEffects(
 
 function effectTexts(context: ServerContext, { device, before, after }: DesiredChange): readonly string[] {
   const { effects } = changeReader(context.profileOf(device))(before, after);
-  return computedEffects(effects).map(({ message }) => message);
+  return withoutHarmless(computedEffects(effects)).map(({ message }) => message);
 }
 
 /** Such as `update system contact "noc" -> "lab"`. Each leaf of a new entry has its own text. */
