@@ -89,39 +89,6 @@ function compare(conditions: Conditions, comparison: Comparison): Difference {
   const unknown = [...new Set(described.flatMap((each) => each.unknown))];
   const fateAt = (leaf: Diagram): Fate => changes.get(leaf)?.fate ?? "same";
   return {
-    verdict: "unknown",
-    permits: [],
-    denies: [],
-    modifies: [],
-    isAbridged: false,
-    unknown: reasons,
-    mayOpen: true,
-    fateOf: () => "unknown",
-    fatesOfPrefix: () => new Set(["unknown"]),
-  };
-}
-
-function compare(conditions: Conditions, comparison: Comparison): Difference {
-  const { inputs } = comparison;
-  const { fates, changes } = fatesOf(conditions.diagrams, comparison);
-  const described = leavesOf(fates).flatMap((leaf) => {
-    const change = changes.get(leaf);
-    if (change === undefined) return [];
-    const set = select(conditions.diagrams, fates, (node) => node === leaf);
-    return { ...change, ...describe(conditions, inputs, set) };
-  });
-  const withFate = (fate: Fate): readonly Described[] => described.filter((each) => each.fate === fate);
-  const modifies = withFate("modified").flatMap(({ items, before, after }) =>
-    items.map((item) => ({ ...item, before, after })),
-  );
-  const unknown = [...new Set(described.flatMap((each) => each.unknown))];
-  const reached = (bits: string, holds: (question: number) => boolean | undefined): ReadonlySet<Fate> => {
-    const leaves = reachedLeaves(fates, (question) =>
-      question < bits.length ? bits[question] === "1" : holds(question),
-    );
-    return new Set(leaves.map((leaf) => changes.get(leaf)?.fate ?? "same"));
-  };
-  return {
     verdict: unknown.length > 0 ? "unknown" : described.length > 0 ? "changed" : "same",
     permits: withFate("permitted").flatMap(({ items }) => items),
     denies: withFate("denied").flatMap(({ items }) => items),

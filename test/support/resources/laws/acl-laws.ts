@@ -17,6 +17,7 @@ import { isNeighborDiscovery } from "../packets/packet.ts";
 import { aclHistory, passes, samplePackets } from "../packets/random-acl.ts";
 import { NativeNode } from "../routes/native-node.ts";
 import { NAMING } from "../samples.ts";
+import { mispredictedPackets } from "./predictions.ts";
 
 const ENTRY = /\/(?:access-list-seq-rule|term|entry|acl-entry|ace)\[[\w-]+='([^']*)'\](.*)/u;
 const tcp = (destinationPort: number, more: object = {}): object => ({
@@ -331,6 +332,14 @@ export function aclLaws(set: FamilyCase): void {
               evaluators.some((each) => each(root, { port, direction: "in" }, packet) !== passes(wanted, packet)),
             );
           expect(wrong.slice(0, 3), `${JSON.stringify(wanted)}\n${lab.text()}`).toEqual([]);
+          const mispredicted = mispredictedPackets(
+            before,
+            lab.tree(),
+            evaluators[0],
+            { port, direction: "in" },
+            packets,
+          );
+          expect(mispredicted.slice(0, 3), lab.text()).toEqual([]);
           expect(duplicateEntries(before, lab.tree())).toEqual([]);
           if (step === 0 && index % 2 === 1) lab.forgetServices();
           if (step % 3 === 0) expect(await edit(lab, documents)).toEqual([]);

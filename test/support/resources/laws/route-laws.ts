@@ -11,6 +11,7 @@ import { compileSet } from "../module-set.ts";
 import { evaluateRoute } from "../routes/evaluate-route.ts";
 import { type Routing, intendedOutcome } from "../routes/intended-route.ts";
 import { LOCAL_AS, ROUTES, firstRouting, routingEdit } from "../routes/random-routing.ts";
+import { mispredictedRoutes } from "./predictions.ts";
 
 const REFUSALS = /cannot deny|no deny entries|by longest match/u;
 
@@ -83,11 +84,14 @@ export function routeLaws(set: FamilyCase): void {
             expect(diagnosticsOf(compiled)[0]?.message, JSON.stringify(changed)).toMatch(REFUSALS);
             continue;
           }
+          const earlier = lab.tree();
           await lab.put(changed);
           // An adopted session is not opened when it loses its policy.
           if (family === "openconfig" && lab.warnings.some((each) => each.includes("may reject every route"))) return;
           routing = next;
           expect(differences(lab, routing).slice(0, 5), `${JSON.stringify(changed)}\n${lab.text()}`).toEqual([]);
+          const addresses = routing.peers.map(({ address }) => address);
+          expect(mispredictedRoutes(family, earlier, lab.tree(), addresses).slice(0, 5), lab.text()).toEqual([]);
           expect(routing.policies.map(({ name }) => lab.status(name))).toEqual(
             routing.policies.map(() => "consistent"),
           );

@@ -6,7 +6,7 @@ import { asNotices, storedNotices } from "../../../../server/base/stored/notices
 import { changeDigest } from "../../../../server/integrations/ci/change-digest.ts";
 import { jsonDigest } from "../../../../server/base/json-digest.ts";
 import { changeParts, readPart } from "../../../../server/delivery/plans/carry/change-parts.ts";
-import { changeDifferences } from "../../../../server/delivery/plans/carry/compare-changes.ts";
+import { changeDifferences, partDifference } from "../../../../server/delivery/plans/carry/compare-changes.ts";
 import { parseUnreadChanges } from "../../../../server/base/stored/notices/released-notices.ts";
 import { changesShownFor, firstChanges, unreadNotices } from "../../../../server/base/stored/notices/unread-changes.ts";
 
@@ -131,6 +131,24 @@ describe("the changes shown for an unread device", () => {
     const notices = unreadNotices(many, new Map([["d1", "r1"]]));
     expect([notices.length, notices[0]]).toEqual([501, "r1, in desired state: create vlan 0."]);
   });
+});
+
+test("an approval from before filters were compared covers the same operations, and a later one only the same findings", async () => {
+  const part = (effects, operations = []) => {
+    const impact = effects.some(({ filter }) => filter) ? { ordinary: 1, disruptive: 1 } : { ordinary: 1 };
+    const section = { name: "r2", operations: [], checks: [{ kind: "state" }], services: [], findings: [], impact };
+    return readPart(
+      { schemaOf: async () => undefined },
+      { ...section, cli: { commands: operations }, effects },
+      undefined,
+    );
+  };
+  const compared = (finding) => ({ kind: "filter", message: "list", operations: [], filter: { findings: [finding] } });
+  const earlier = await part([{ kind: "ACL", message: "ACL a, which is in use, changes", operations: [] }]);
+  const now = await part([compared("now permits tcp/22")]);
+  expect(partDifference(earlier, now)).toBeUndefined();
+  expect(partDifference(earlier, await part([compared("now permits tcp/22")], ["other"]))).toBeDefined();
+  expect(partDifference(now, await part([compared("now permits tcp/23")]))).toBeDefined();
 });
 
 test("a note that effects are not computed is no part of the change", async () => {

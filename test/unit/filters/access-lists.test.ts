@@ -1,0 +1,201 @@
+/** What an edit does to the access lists of IOS and EOS. */
+import { describe, expect, test } from "vitest";
+import { cliModel } from "../../support/cli/dialects.ts";
+import { brief, editor } from "../../support/cli/filter-edits.ts";
+
+const ios = await cliModel("cisco-ios-cli");
+const eos = await cliModel("arista-eos-cli");
+
+/** The findings for a list on the terminal lines. */
+function findings(before: readonly string[], after: readonly string[], definitions = ""): readonly string[] {
+  const list = (rules) => `ip access-list extended L\n${rules.map((rule, at) => ` ${at + 1}0 ${rule}\n`).join("")}`;
+  const config = `version 17.3\n${definitions}${list(before)}line vty 0 4\n access-class L in\n`;
+  return editor(ios, config).filter(list(before), list(after)).slice(1);
+}
+
+test("opening SSH to the world names the new sources, the use and an example", () => {
+  const config =
+    "ip access-list extended MGMT\n permit tcp 198.51.100.0 0.0.0.255 any eq 22\nline vty 0 15\n access-class MGMT in\n";
+  const [change] = editor(ios, config).changes("198.51.100.0 0.0.0.255", "any").filters;
+  expect(change).toMatchObject({
+    name: "MGMT",
+    verdict: "changed",
+    usedBy: ["line vty 0 15 in"],
+    mayOpen: true,
+    denies: [],
+  });
+  const example = {
+    protocol: "tcp",
+    source: "192.0.2.1",
+    destination: "203.0.113.1",
+    sourcePort: 49_152,
+    destinationPort: 22,
+  };
+  expect(change.permits).toEqual([{ text: "tcp/22 from outside 198.51.100.0/24", example }]);
+});
+
+test.each([
+  ["permit tcp any any eq www 443", "tcp/80,443"],
+  ["permit udp any eq domain any gt 1023", "udp/1024-65535 source port 53"],
+  ["permit tcp any any neq telnet", "tcp except port 23"],
+  ["permit tcp any host 10.0.0.1 range 20 21 log", "tcp/20-21 to 10.0.0.1"],
+  ["permit tcp any any established", "tcp established"],
+  ["permit icmp any any packet-too-big", "icmp type 3 code 4"],
+  ["permit ospf 10.0.0.1 0.255.255.0 any", "protocol 89 from 10.0.0.1 wildcard 0.255.255.0"],
+])("%s permits %s", (rule, text) => {
+  expect(findings(["deny gre any any"], ["deny gre any any", rule])).toEqual([`now permits ${text}`]);
+});
+
+test("an entry has effect only where no entry above it decides", () => {
+  const above = ["deny ip 10.1.0.0 0.0.255.255 any"];
+  expect(findings(above, [...above, "permit ip 10.0.0.0 0.255.255.255 any"])).toEqual([
+    "now permits any traffic from 10.0.0.0/8 except 10.1.0.0/16",
+  ]);
+  expect(findings(above, [...above, "permit ip host 10.1.2.3 any"])).toEqual(["no effect on traffic"]);
+});
+
+test("a reordering has an effect only if the entries overlap and disagree", () => {
+  const [ssh, web, host] = ["permit tcp any any eq 22", "permit tcp any any eq www", "deny ip host 10.0.0.1 any"];
+  expect(findings([ssh, web, host], [web, ssh, host])).toEqual(["no effect on traffic"]);
+  expect(findings([ssh, host], [host, ssh])).toEqual(["no longer permits tcp/22 from 10.0.0.1"]);
+});
+
+describe("a line that is not modelled", () => {
+  const marked = "deny udp any any dscp ef";
+
+  test("is named if it could matter, beside the findings that are certain", () => {
+    expect(findings([marked], [marked, "permit ip any host 10.0.0.1"])).toEqual([
+      `further effects are unknown. Not modelled: ${marked}`,
+      "now permits protocols other than udp to 10.0.0.1",
+    ]);
+  });
+
+  test("is ignored if it cannot match the packets of the edit", () => {
+    expect(findings([marked], [marked, "permit tcp any any"])).toEqual(["now permits tcp"]);
+  });
+
+  test.each([
+    "permit tcp any any eq 22 newname",
+    "permit newproto any any",
+    "evaluate BACK",
+    "permit ip object-group NONE any",
+  ])("%s is never without effect", (rule) => {
+    const kept = ["permit tcp any any eq 22"];
+    expect(findings(kept, [...kept, rule])).toEqual([`the effect is unknown. Not modelled: ${rule}`]);
+  });
+
+  test("may open the list only if it permits", () => {
+    const config = "ip access-list extended L\n deny tcp any any\n permit ip any any\n";
+    const mayOpen = (rule) => editor(ios, config).changes(" deny tcp", ` ${rule}\n deny tcp`).filters[0].mayOpen;
+    expect([mayOpen("permit tcp any any dscp ef"), mayOpen(marked)]).toEqual([true, false]);
+  });
+});
+
+describe("definitions that an entry names", () => {
+  const { filter } = editor(
+    ios,
+    `object-group network INNER
+ range 10.0.0.4 10.0.0.7
+object-group network NOC
+ 10.2.0.0 255.255.0.0
+ group-object INNER
+object-group service WEB
+ tcp eq www
+time-range NIGHT
+ periodic daily 0:00 to 6:00
+ip access-list extended L
+ permit object-group WEB object-group NOC any
+ permit udp any any time-range NIGHT
+`,
+  );
+
+  test("an edit of a nested group is an edit of the list", () => {
+    expect(filter("10.0.0.7", "10.0.0.5")).toEqual([
+      "access list L, no use found",
+      "no longer permits tcp/80 from 10.0.0.6/31",
+    ]);
+    expect(filter("eq www", "range 80 81")[1]).toBe("now permits tcp/81 from 10.0.0.4/30, 10.2.0.0/16");
+  });
+
+  test("an edit of a time range has an unknown effect", () => {
+    expect(filter("6:00", "7:00")[1]).toBe("the effect is unknown. Not modelled: permit udp any any time-range NIGHT");
+  });
+});
+
+describe("attachments", () => {
+  const { changes, filter } = editor(
+    ios,
+    `access-list 10 permit 10.0.0.0 0.255.255.255
+access-list 20 permit 10.1.0.0 0.0.255.255
+snmp-server community not-shown RO 20
+interface GigabitEthernet1
+ ip access-group 10 in
+interface GigabitEthernet2
+ switchport access vlan 10
+`,
+  );
+  const everything = "now permits any traffic from outside 10.0.0.0/8";
+
+  test.each([
+    ["detaching", " ip access-group 10 in\n", "", "access list 10 (detached)", everything],
+    ["deleting", /access-list 10 .*\n/u, "", "access list 10 (deleted)", everything],
+    ["naming a missing list", "group 10", "group 11", "access list 11 (replaces 10)", everything],
+    [
+      "replacing",
+      "group 10",
+      "group 20",
+      "access list 20 (replaces 10)",
+      "no longer permits any traffic from 10.0.0.0/8 except 10.1.0.0/16",
+    ],
+    ["emptying", /10 permit .*/u, "10 remark later", "access list 10", everything],
+  ])("%s a list counts", (_name, from, to, subject, finding) => {
+    expect(filter(from, to)).toEqual([`${subject}, used by interface GigabitEthernet1 in`, finding]);
+  });
+
+  test("a deleted interface opens nothing", () => {
+    expect(changes(/interface GigabitEthernet1\n.*\n/u, "").filters).toEqual([]);
+  });
+
+  test("a community that loses its list may open, and is not named", () => {
+    const [change] = changes(" RO 20", " RO").filters;
+    expect(change).toMatchObject({ name: "20", verdict: "unknown", mayOpen: true, usedBy: ["snmp-server community"] });
+    expect(brief(change).join()).not.toContain("not-shown");
+  });
+});
+
+describe("the end of an IPv6 list", () => {
+  const rule = "permit tcp any any eq 22";
+
+  test("an explicit deny on IOS ends neighbor discovery", () => {
+    const { filter } = editor(ios, `ipv6 access-list V\n ${rule}\n`);
+    expect(filter(rule, `${rule}\n deny ipv6 any any`)[1]).toBe("no longer permits icmpv6 type 135-136");
+  });
+
+  test("on EOS it depends on the model", () => {
+    const { filter } = editor(eos, "ipv6 access-list V\n   10 permit tcp any any eq ssh\n");
+    expect(filter("ssh", "ssh\n   20 deny ipv6 any any")[1]).toMatch(/^the effect is unknown/u);
+    expect(filter("any any", "2001:db8::/32 any")[1]).toBe("no longer permits tcp/22 from outside 2001:db8::/32");
+  });
+});
+
+test("the control plane of EOS has a list even without an attachment", () => {
+  const config = "ip access-list CP\n   10 permit tcp any any eq ssh\nsystem control-plane\n   ip access-group CP in\n";
+  const { filter } = editor(eos, config);
+  expect(filter("   ip access-group CP in\n", "")[1]).toContain("the built-in list of the control plane");
+  expect(filter("ssh", "ssh https")).toEqual([
+    "access list CP, used by system control-plane in",
+    "now permits tcp/443",
+  ]);
+});
+
+test("a comparison that reaches its limit of work is unknown", () => {
+  // Bit n of the source with bit n of the destination: the diagram must remember every source.
+  const rules = Array.from({ length: 30 }, (_each, at) => {
+    const dotted = (number) => [24, 16, 8, 0].map((shift) => (number >>> shift) & 255).join(".");
+    const end = `${dotted(1 << at)} ${dotted(~(1 << at))}`;
+    return `deny ip ${end} ${end}`;
+  });
+  expect(findings(rules, [...rules, "permit ip any any"])).toEqual([
+    "the effect is unknown: the comparison reached its limit of work",
+  ]);
+});

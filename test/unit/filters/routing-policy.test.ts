@@ -1,0 +1,203 @@
+/** What an edit does to the routing policy of FRR, IOS and EOS. */
+import { describe, expect, test } from "vitest";
+import { cliModel } from "../../support/cli/dialects.ts";
+import { editor } from "../../support/cli/filter-edits.ts";
+
+describe("FRR", async () => {
+  const { changes, filter, routing } = editor(
+    await cliModel("frr"),
+    `frr version 8.4
+ip prefix-list OURS seq 5 permit 192.0.2.0/24 le 28
+ip prefix-list PRIVATE seq 5 permit 10.0.0.0/8 le 32
+ip prefix-list PRIVATE seq 10 permit 172.16.0.0/12 le 32
+bgp community-list standard LOW seq 5 permit 64500:80
+route-map OUT permit 10
+ match ip address prefix-list OURS
+ set community 64500:1 additive
+ on-match next
+route-map OUT permit 20
+ match ip address prefix-list OURS
+ set community 64500:2 additive
+route-map IN deny 10
+ match ip address prefix-list PRIVATE
+route-map IN permit 20
+ match community LOW
+ set local-preference 80
+route-map IN permit 30
+router bgp 64500
+ neighbor ISP peer-group
+ neighbor ISP remote-as 64501
+ neighbor 203.0.113.2 peer-group ISP
+ neighbor 203.0.113.6 peer-group ISP
+ address-family ipv4 unicast
+  neighbor ISP route-map OUT out
+  neighbor ISP route-map IN in
+ exit-address-family
+`,
+  );
+  const peers = (way) => `used by peer 203.0.113.2 (ipv4 ${way}), peer 203.0.113.6 (ipv4 ${way})`;
+  const withdrawal = ["ip prefix-list OURS", "ip prefix-list OURS seq 2 deny 192.0.2.0/28\nip prefix-list OURS"];
+
+  test("an edited list is compared by itself, and once for the peers that share it", () => {
+    expect(filter(...withdrawal)).toEqual([
+      "ip prefix-list OURS, used by route-map OUT",
+      "no longer permits 192.0.2.0/28",
+    ]);
+    expect(routing(...withdrawal)).toEqual([[`route-map OUT, ${peers("out")}`, "no longer advertises 192.0.2.0/28"]]);
+  });
+
+  test("a shorter list in a deny entry opens the peer's filter", () => {
+    const {
+      filters,
+      routing: [peer],
+    } = changes(/.*172.16.*\n/u, "");
+    expect([filters[0].mayOpen, peer.mayOpen]).toEqual([false, true]);
+    expect(peer.permits).toEqual([{ text: "172.16.0.0/12 le 32", example: { prefix: "172.16.0.0/24" } }]);
+  });
+
+  test("an attribute changes only for the routes of its entry", () => {
+    const [{ modifies, mayOpen }] = changes("preference 80", "preference 90").routing;
+    expect(mayOpen).toBe(false);
+    expect(modifies).toEqual([
+      {
+        text: "any IPv4 route outside 10.0.0.0/8 le 32, 172.16.0.0/12 le 32 with community 64500:80",
+        example: { prefix: "192.0.2.0/24", communities: ["64500:80"] },
+        before: ["set local-preference 80"],
+        after: ["set local-preference 90"],
+      },
+    ]);
+  });
+
+  test("a community that is added before another is not overwritten by it", () => {
+    expect(changes("64500:1 additive", "64500:3 additive").routing[0].verdict).toBe("changed");
+  });
+
+  test("a match on a community that an earlier entry may have set is unknown", () => {
+    const edit = ["20\n match ip address prefix-list OURS\n", "20\n match community LOW\n"];
+    expect(routing(...edit)[0][1]).toContain("a match on community 64500:80 after an entry that changes it");
+  });
+
+  test("a renumbering has no effect", () => {
+    expect(routing("PRIVATE seq 5", "PRIVATE seq 15")).toEqual([
+      [`route-map IN, ${peers("in")}`, "no effect on traffic"],
+    ]);
+  });
+
+  test("an external peer without a filter, or with a missing one, gets no routes", () => {
+    for (const binding of ["", "  neighbor ISP route-map TYPO out\n"])
+      expect(routing("  neighbor ISP route-map OUT out\n", binding)[0][1]).toBe(
+        "no longer advertises 192.0.2.0/24 le 28",
+      );
+  });
+
+  test("a clause that is not modelled is named", () => {
+    expect(routing("deny 10\n", "deny 10\n match tag 5\n")[0][1]).toBe(
+      "the effect is unknown. Not modelled: match tag 5",
+    );
+  });
+
+  test("a route that passes today certainly loses, whatever its communities", () => {
+    const [{ fatesOfPrefix }] = changes("route-map IN permit 30\n", "").routing;
+    expect(fatesOfPrefix("192.0.2.0/24")).toEqual(new Set(["same", "denied"]));
+    expect(fatesOfPrefix("10.0.0.0/8", { passesBefore: true })).toEqual(new Set());
+  });
+});
+
+describe("IOS", async () => {
+  const { changes, filter, routing } = editor(
+    await cliModel("cisco-ios-cli"),
+    `access-list 101 permit ip host 198.51.100.0 host 255.255.255.0
+access-list 102 permit ip host 10.0.0.1 any
+ip as-path access-list 1 deny _64666_
+ip as-path access-list 1 permit ^64501(_[0-9]+)?$
+ip community-list expanded CITY permit _64500:1.._
+route-map OUT permit 10
+ match ip address 101
+route-map OUT permit 20
+ match community CITY
+route-map STEER permit 10
+ match ip address 102
+ set ip next-hop 10.0.0.9
+interface GigabitEthernet1
+ ip policy route-map STEER
+router bgp 64500
+ neighbor 10.0.0.2 remote-as 64501
+ neighbor 10.0.0.2 filter-list 1 in
+ neighbor 10.0.0.2 route-map OUT out
+`,
+  );
+
+  test("an extended list in BGP selects a network and its mask", () => {
+    expect(filter("host 255.255.255.0", "255.255.254.0 0.0.1.0")).toEqual([
+      "access-list 101, used by route-map OUT",
+      "now permits 198.51.100.0/23",
+    ]);
+  });
+
+  test("a list for policy routing selects packets", () => {
+    const edit = ["host 10.0.0.1", "host 10.0.0.3"];
+    expect(filter(...edit)).toContain("now permits any traffic from 10.0.0.3");
+    expect(changes(...edit).routing[0].verdict).toBe("unknown");
+  });
+
+  test("the order of an AS path list counts, and its example satisfies every expression", () => {
+    const [{ permits, denies }] = changes(/(ip as-path.*\n)(ip as-path.*\n)/u, "$2$1").routing;
+    expect(denies).toEqual([]);
+    expect(permits.map(({ example }) => example)).toEqual([{ prefix: "192.0.2.0/24", asPath: "64501 64666" }]);
+  });
+
+  test("expressions for which no route is found give no finding, and no verdict", () => {
+    const [change] = changes("deny _64666_", "deny ^64666$").routing;
+    expect(change.denies).toEqual([]);
+    expect(change.verdict).toBe("unknown");
+  });
+
+  test("an expanded community list gets an example", () => {
+    expect(changes("64500:1..", "64500:2..").routing[0].permits[0].example.communities).toEqual(["64500:211"]);
+  });
+
+  test("a policy template may filter further", () => {
+    const edit = [" neighbor 10.0.0.2 filter-list 1 in\n", " neighbor 10.0.0.2 inherit peer-policy EDGE\n"];
+    expect(routing(...edit)[0][1]).toContain("Not modelled: inherit peer-policy EDGE");
+  });
+});
+
+describe("EOS", async () => {
+  const { routing } = editor(
+    await cliModel("arista-eos-cli"),
+    `ip prefix-list P
+   seq 10 permit 10.0.0.0/8 eq 24
+ip community-list A permit 1:1
+ip community-list B permit 2:2
+route-map R permit 10
+   match ip address prefix-list P
+   match community A B
+router bgp 64500
+   neighbor G peer group
+   neighbor G route-map R in
+   neighbor 10.0.0.2 peer group G
+   vrf red
+      neighbor 10.0.0.6 peer group G
+`,
+  );
+
+  test("a group's filter applies in each VRF, and a route needs all community lists", () => {
+    expect(routing("eq 24", "le 24")).toEqual([
+      [
+        "route-map R, used by peer 10.0.0.2 (ipv4 in), peer 10.0.0.6 in VRF red (ipv4 in)",
+        "now accepts 10.0.0.0/8 le 23 with community 1:1 and community 2:2",
+      ],
+    ]);
+  });
+
+  test("a missing route map permits everything, unless the router says otherwise", () => {
+    expect(routing("route-map R in", "route-map TYPO in")[0][1]).toMatch(/^now accepts any IPv4 route/u);
+    const strict = "route-map TYPO in\n   bgp missing-policy direction in action deny";
+    expect(routing("route-map R in", strict)[0][1]).toContain("Not modelled: bgp missing-policy");
+  });
+
+  test("a filter in an address family replaces that of the session", () => {
+    const edit = ["   vrf red", "   address-family ipv4\n      neighbor 10.0.0.2 route-map NONE in\n   vrf red"];
+    expect(routing(...edit)[0][0]).toBe("route-map NONE (replaces route-map R), used by peer 10.0.0.2 (ipv4 in)");
+  });
+});
