@@ -23,6 +23,7 @@ import { PROTOCOLS, type Protocol, type ReadTask } from "./protocols/clients.ts"
 import { cliFigures } from "./protocols/cli-drift.ts";
 import { planningFigures } from "./protocols/cli-planning.ts";
 import { readingFigures } from "./protocols/cli-reading.ts";
+import { filterFigures } from "./protocols/filter-effects.ts";
 
 const DOCUMENT_BYTES = 10e6;
 const MAX_TIME_RATIO = 1.5;
@@ -37,6 +38,7 @@ export const protocolsBench: Bench = {
     cli: cliFigures,
     "cli-planning": planningFigures,
     "cli-reading": readingFigures,
+    filters: filterFigures,
     ...Object.fromEntries(
       Object.entries(PROTOCOLS).map(([name, protocol]) => [
         name,

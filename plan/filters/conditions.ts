@@ -10,6 +10,8 @@ export interface AttributeTest {
   /** It follows "with" or "without", and identifies the test: `community 64500:1`. */
   readonly text: string;
   readonly holds: (value: readonly string[]) => boolean;
+  /** The steps of work that one call of `holds` counts. */
+  readonly cost: number;
   /** Values for which it may hold. */
   readonly samples: () => readonly (readonly string[])[];
 }

@@ -65,12 +65,20 @@ export function aclChanges({ platform, root, trees, lines }: CliChange): readonl
       ? []
       : { ...list, exists, paths, otherUses: [...new Set(uses.map(({ label }) => label))] };
   });
-  return listChanges({
+  const changes = listChanges({
     edited,
     places: [...attachedPlaces(platform, configs), ...lostGuards(mentions)],
     rulesOf: (side, list) => configs[side].rulesOf(list),
     possibleRules: (version) => (platform === "eos" && version === "ipv6" ? EOS_ICMPV6 : undefined),
   });
+  return changes.map((change) =>
+    change.denies.length > 0 && selectsDrops(change) ? { ...change, mayOpen: true } : change,
+  );
+}
+
+/** Such a user may drop what the list permits, so a narrower list lets more through. */
+function selectsDrops({ usedBy }: FilterChange): boolean {
+  return usedBy.some((user) => /^(?:vlan access-map|class-map) /u.test(user));
 }
 
 /** The identity of a rule has the lines of the groups that it names, after its own. */

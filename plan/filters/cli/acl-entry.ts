@@ -9,20 +9,26 @@ import type { ObjectGroups } from "./object-groups.ts";
 
 /** These can only narrow an entry. Another word may be a port or an ICMP message whose name is not known. */
 const NARROWING =
-  /^(?:dscp|precedence|tos|ecn|fragments|time-range|ttl|hop-limit|option|flow-label|routing|reflect|tracked|match-a\w+|ack|fin|psh|rst|syn|urg)$/u;
-
-const LOGGING = / log(?:-input)?(?: (?!time-range$|fragments$)\S+$)?(?= |$)/u;
+  /^(?:established|dscp|precedence|tos|ecn|fragments|time-range|ttl|hop-limit|option|flow-label|routing|reflect|tracked|match-a\w+|ack|fin|psh|rst|syn|urg)$/u;
 
 /** `rule` has no sequence number. */
 export function readAclEntry(rule: string, version: IpVersion, groups: ObjectGroups): readonly PacketRule[] {
   const text = rule.replace(/ +/gu, " ");
-  const [action = "", ...words] = text.replace(LOGGING, "").split(" ");
+  const [action = "", ...words] = withoutLogging(text.split(" "));
   const identity = `${action} ${words.join(" ")}\n${groups.namedBy(words)}`;
   if (action !== "permit" && action !== "deny") return unknownRules(text, identity);
   const reader = new EntryReader(words, version, groups);
   const match = reader.read();
   const unmodelled = match === undefined || !reader.isExact ? text : undefined;
   return [{ ...ruleForAll(action === "permit"), ...match, identity, unmodelled }];
+}
+
+/** A last word after `log` is a tag for the log messages, unless it is a condition. */
+function withoutLogging(words: readonly string[]): readonly string[] {
+  const at = words.findLastIndex((word) => word === "log" || word === "log-input");
+  if (at < 0) return words;
+  const hasTag = at === words.length - 2 && !NARROWING.test(words[at + 1] ?? "");
+  return words.toSpliced(at, hasTag ? 2 : 1);
 }
 
 class EntryReader {
@@ -80,8 +86,7 @@ class EntryReader {
     const details = isIcmp ? takeIcmp(words, protocol) : { destinationPort: hasPorts ? takePorts(words) : undefined };
     if (words.length === 0) return { ...details };
     if (protocol === PROTOCOLS.tcp && words.join(" ") === "established") return { ...details, established: only(1) };
-    const isNarrowed = words[0] === "established" || NARROWING.test(words[0] ?? "");
-    return this.#inexact(isNarrowed ? { ...details } : {});
+    return this.#inexact(NARROWING.test(words[0] ?? "") ? { ...details } : {});
   }
 
   #inexact<Value>(value: Value): Value {

@@ -2,6 +2,7 @@
 import { groupBy } from "../../../model/grouped.ts";
 import { compareNatural } from "../../../model/natural-order.ts";
 import type { Attribute, AttributeTest } from "../conditions.ts";
+import type { Diagrams } from "../diagrams.ts";
 import type { Route } from "../filter-change.ts";
 import { isFoundIn, readExpression } from "./route-expression.ts";
 
@@ -29,11 +30,15 @@ const PLAIN_VALUES: Readonly<Record<Attribute, readonly Value[]>> = {
   protocol: [["bgp"], ["static"], ["connected"], ["ospf"], ["isis"], ["aggregate"]],
 };
 
+/** The steps that an expression counts for each of its tests, because it tries many positions. */
+const POSITIONS = 4;
+
 export function hasCommunity(attribute: CommunityAttribute, community: string): AttributeTest {
   return {
     attribute,
     text: `${COMMUNITY_LABELS[attribute]} ${community}`,
     holds: (value) => value.includes(community),
+    cost: 1,
     samples: () => [[community]],
   };
 }
@@ -43,6 +48,7 @@ export function hasProtocol(protocol: string): AttributeTest {
     attribute: "protocol",
     text: `protocol ${protocol}`,
     holds: ([value]) => value === protocol,
+    cost: 1,
     samples: () => [[protocol]],
   };
 }
@@ -56,6 +62,7 @@ export function asPathMatches(source: string, shown = source): AttributeTest | u
       attribute: "asPath",
       text: `an AS path that matches ${shown}`,
       holds: (value) => isFoundIn(expression, value.join(" ")),
+      cost: expression.cost * POSITIONS,
       samples: () => completed(expression.samples, ["1"]).filter((words) => words.every(isAsNumber)),
     }
   );
@@ -72,6 +79,7 @@ export function communitiesMatch(source: string, isSingle: boolean): AttributeTe
       attribute: "communities",
       text: `communities that match ${source}`,
       holds: (value) => textsOf(value).some((text) => isFoundIn(expression, text)),
+      cost: expression.cost * POSITIONS,
       samples: () => completed(expression.samples, ["1", ":1", "1:"]).filter((words) => words.every(isCommunity)),
     }
   );
@@ -90,11 +98,17 @@ export function valueIn(route: Route, attribute: Attribute): Value {
 }
 
 /** Attributes that satisfy all literals. Undefined if none were found, which does not prove that there are none. */
-export function attributesFor(literals: readonly Literal[]): Omit<Route, "prefix"> | undefined {
+export function attributesFor(diagrams: Diagrams, literals: readonly Literal[]): Omit<Route, "prefix"> | undefined {
+  const fits = (value: Value, { test, holds }: Literal): boolean => {
+    diagrams.spend(test.cost);
+    return test.holds(value) === holds;
+  };
   const attributes: Partial<Record<Attribute, string | Value>> = {};
   for (const own of groupBy(literals, ({ test }) => test.attribute)) {
     const { attribute } = own[0].test;
-    const value = candidates(attribute, own).find((each) => own.every(({ test, holds }) => test.holds(each) === holds));
+    const required = own.filter(({ holds }) => holds);
+    const samples = required.map((literal) => literal.test.samples().filter((each) => fits(each, literal)));
+    const value = candidates(attribute, samples).find((each) => own.every((literal) => fits(each, literal)));
     if (value === undefined) return undefined;
     const isText = attribute === "asPath" || attribute === "protocol";
     if (value !== PLAIN_VALUES[attribute][0]) attributes[attribute] = isText ? value.join(" ") : value;
@@ -102,9 +116,9 @@ export function attributesFor(literals: readonly Literal[]): Omit<Route, "prefix
   return attributes as Omit<Route, "prefix">;
 }
 
-function candidates(attribute: Attribute, literals: readonly Literal[]): readonly Value[] {
+/** `samples` has the values of each test that must hold. */
+function candidates(attribute: Attribute, samples: readonly (readonly Value[])[]): readonly Value[] {
   const plain = PLAIN_VALUES[attribute];
-  const samples = literals.flatMap(({ test, holds }) => (holds ? [test.samples().filter(test.holds)] : []));
   if (attribute === "protocol") return [...plain, ...samples.flat()];
   const firsts = samples.map(([first = []]) => first);
   const joined = [firsts, firsts.toReversed()].map((values) => [...new Set(values.flat())]);

@@ -15,8 +15,6 @@ type Term = readonly Literal[];
 const MAX_TERMS = 30;
 const SHOWN_TERMS = 3;
 const SHOWN_LITERALS = 4;
-/** The steps that a search for values counts, for each literal. */
-const SEARCH_COST = 200;
 
 export function routeInputs(conditions: Conditions, versions: readonly IpVersion[]): Inputs {
   const { diagrams } = conditions;
@@ -93,8 +91,7 @@ function termSet(conditions: Conditions, term: Term): Diagram {
 function simplestAttributes({ diagrams }: Conditions, terms: readonly Term[]): Omit<Route, "prefix"> | undefined {
   const required = (term: Term): number => term.filter(({ holds }) => holds).length;
   for (const term of terms.toSorted((a, b) => required(a) - required(b))) {
-    diagrams.spend(SEARCH_COST * term.length);
-    const attributes = attributesFor(term);
+    const attributes = attributesFor(diagrams, term);
     if (attributes !== undefined) return attributes;
   }
   return undefined;

@@ -1,28 +1,33 @@
 /**
  * The regular expressions of AS path lists and expanded community lists: POSIX syntax, in which `_` is a delimiter.
- * An expression can give strings that it may match, which become examples. It never backtracks, so none is slow.
+ * An expression can give strings that it may match, which become examples. It never backtracks, so its cost is known.
  */
 
 export interface Expression {
   /** The positions at which a match can end, if it starts at one of `starts`. */
   readonly ends: (text: string, starts: Positions) => Positions;
   readonly samples: readonly string[];
+  /** About how many tests of a character one search needs, for each position. */
+  readonly cost: number;
 }
 
 type Positions = ReadonlySet<number>;
 
-const MAX_LENGTH = 2000;
+const MAX_COST = 5000;
+const MAX_SAMPLE_LENGTH = 100;
+/** A loop over a short text ends after about so many rounds. */
+const LOOP_COST = 8;
 const MAX_DEPTH = 4;
 const MAX_SAMPLES = 24;
 const MAX_REPEATS = 64;
 const SAMPLE_CHARACTERS = ["1", "2", "3", "4", "5", "6", "7", "8", "9", "0", " ", ":"];
 const TOKEN = /\[\^?[\d_,. :{}()-]+\]|\\\W|\{\d+,?\d*\}|[^]/gu;
 
-/** Undefined for syntax that is not supported, such as a back reference. */
+/** Undefined for syntax that is not supported, such as a back reference, and for a costly expression. */
 export function readExpression(source: string): Expression | undefined {
   const tokens: string[] = source.match(TOKEN)?.toReversed() ?? [];
-  const expression = source.length > MAX_LENGTH ? undefined : alternatives(tokens, 0);
-  return tokens.length === 0 ? expression : undefined;
+  const expression = source.length > MAX_COST ? undefined : alternatives(tokens, 0);
+  return expression !== undefined && tokens.length === 0 && expression.cost <= MAX_COST ? expression : undefined;
 }
 
 /** Anywhere in the text. */
@@ -74,9 +79,10 @@ function withRepeats(inner: Expression, tokens: string[]): Expression {
 
 function repeated(inner: Expression, least: number, most: number): Expression {
   const counts = [least, least + 1].filter((count) => count <= most);
-  const samples = counts.flatMap((count) => inner.samples.map((each) => each.repeat(count).slice(0, MAX_LENGTH)));
+  const samples = counts.flatMap((count) => inner.samples.map((each) => each.repeat(count)));
   return {
-    samples: [...new Set(samples)].slice(0, MAX_SAMPLES),
+    samples: fewSamples(samples),
+    cost: inner.cost * (least + Math.min(most - least, LOOP_COST)),
     ends: (text, starts) => {
       let fresh = starts;
       for (let count = 0; count < least && fresh.size > 0; count += 1) fresh = inner.ends(text, fresh);
@@ -93,16 +99,22 @@ function repeated(inner: Expression, least: number, most: number): Expression {
 function sequence(first: Expression, second: Expression): Expression {
   const samples = second.samples.flatMap((tail) => first.samples.map((head) => head + tail));
   return {
-    samples: [...new Set(samples)].slice(0, MAX_SAMPLES),
+    samples: fewSamples(samples),
+    cost: first.cost + second.cost,
     ends: (text, starts) => second.ends(text, first.ends(text, starts)),
   };
 }
 
 function oneOf(options: readonly Expression[]): Expression {
   return {
-    samples: [...new Set(options.flatMap(({ samples }) => samples))].slice(0, MAX_SAMPLES),
+    samples: fewSamples(options.flatMap(({ samples }) => samples)),
+    cost: options.reduce((sum, { cost }) => sum + cost, 0),
     ends: (text, starts) => new Set(options.flatMap(({ ends }) => [...ends(text, starts)])),
   };
+}
+
+function fewSamples(samples: readonly string[]): readonly string[] {
+  return [...new Set(samples)].filter(({ length }) => length <= MAX_SAMPLE_LENGTH).slice(0, MAX_SAMPLES);
 }
 
 function characterClass(token: string): Expression {
@@ -118,13 +130,14 @@ function literal(text: string): Expression {
 function character(test: (each: string) => boolean): Expression {
   return {
     samples: SAMPLE_CHARACTERS.filter(test).slice(0, 1),
+    cost: 1,
     ends: (text, starts) =>
       new Set([...starts].flatMap((at) => (at < text.length && test(text.charAt(at)) ? at + 1 : []))),
   };
 }
 
 function position(test: (text: string, at: number) => boolean): Expression {
-  return { samples: [""], ends: (text, starts) => new Set([...starts].filter((at) => test(text, at))) };
+  return { samples: [""], cost: 1, ends: (text, starts) => new Set([...starts].filter((at) => test(text, at))) };
 }
 
 const EMPTY = position(() => true);

@@ -72,6 +72,9 @@ test("an expression matches the same AS paths as JavaScript's, with its delimite
   );
 });
 
-test.each(["(1", "1)", String.raw`(1)\1`, "[[:digit:]]", "*1", "1**"])("%s is not modelled", (text) => {
-  expect(readExpression(text)).toBeUndefined();
-});
+test.each(["(1", "1)", String.raw`(1)\1`, "[[:digit:]]", "*1", "1**", "(((1?){60}){60}){60}"])(
+  "%s is not modelled",
+  (text) => {
+    expect(readExpression(text)).toBeUndefined();
+  },
+);

@@ -39,7 +39,8 @@ test.each([
   ["permit udp any eq domain any gt 1023", "udp/1024-65535 source port 53"],
   ["permit tcp any any neq telnet", "tcp except port 23"],
   ["permit tcp any host 10.0.0.1 range 20 21 log", "tcp/20-21 to 10.0.0.1"],
-  ["permit tcp any any established", "tcp established"],
+  ["permit tcp any any log established", "tcp established"],
+  ["permit udp any any log-input TAG", "udp"],
   ["permit icmp any any packet-too-big", "icmp type 3 code 4"],
   ["permit ospf 10.0.0.1 0.255.255.0 any", "protocol 89 from 10.0.0.1 wildcard 0.255.255.0"],
 ])("%s permits %s", (rule, text) => {
@@ -176,6 +177,12 @@ describe("the end of an IPv6 list", () => {
     expect(filter("ssh", "ssh\n   20 deny ipv6 any any")[1]).toMatch(/^the effect is unknown/u);
     expect(filter("any any", "2001:db8::/32 any")[1]).toBe("no longer permits tcp/22 from outside 2001:db8::/32");
   });
+});
+
+test("a narrower list may open if a VLAN map drops what it permits", () => {
+  const config = "access-list 100 permit tcp any any\nvlan access-map M 10\n match ip address 100\n action drop\n";
+  const [change] = editor(ios, config).changes("any any", "any any eq 23").filters;
+  expect(change).toMatchObject({ usedBy: ["vlan access-map M 10"], permits: [], mayOpen: true });
 });
 
 test("the control plane of EOS has a list even without an attachment", () => {
