@@ -29,6 +29,14 @@ export const FailureType = {
 } as const;
 export type FailureType = (typeof FailureType)[keyof typeof FailureType];
 
+/** The failures that leave Tenure without a session to a device. `hostKey` includes a TLS certificate. */
+export const CONTACT_FAILURES = [
+  FailureType.unreachable,
+  FailureType.authenticationFailed,
+  FailureType.hostKey,
+] as const;
+export type ContactFailure = (typeof CONTACT_FAILURES)[number];
+
 /** What a failure's message says, as data. Absent in the failures of earlier versions. */
 export interface FailureAdvice {
   readonly remedy?: string | undefined;

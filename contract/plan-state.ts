@@ -3,6 +3,7 @@ import type { PathDifference } from "../plan/apply/differences.ts";
 import type { TestReport } from "../plan/device-test/report.ts";
 import type { ReasonFacts } from "../plan/review/reason.ts";
 import type { StateReport } from "../plan/state/state-report.ts";
+import type { ContactFailure } from "./failure.ts";
 
 export const PlanState = {
   planning: "planning",
@@ -60,6 +61,8 @@ export interface DeviceOutcome {
   readonly message: string | undefined;
   /** Why the change was not applied. Absent in the outcomes of earlier versions. */
   readonly reason?: ReasonFacts | undefined;
+  /** Why the last contact with the device failed. It is newer than `observation`. Only the journal has it. */
+  readonly failureType?: ContactFailure | undefined;
   /** Digest of the observation that shows it, where there is one. */
   readonly observation: string | undefined;
   /** Paths whose value on the device differs from the planned one, cut to a page. */

@@ -4,6 +4,7 @@ import type { AuthorshipRun } from "../plan/apply/write-answers.ts";
 import type { CheckTiming } from "../plan/documents/health-check.ts";
 import type { CommitClass } from "../plan/device/profile/write-rules.ts";
 import type { DeviceReference } from "./device-reference.ts";
+import type { ContactFailure } from "./failure.ts";
 import type { DeviceOutcome } from "./plan-state.ts";
 import type { ApplyTransactionInput, TransactionDevice } from "./workflows/transaction.ts";
 import type { ReasonFacts } from "../plan/review/reason.ts";
@@ -70,7 +71,7 @@ export interface DeviceFacts {
   /** Why the device failed before the decision. Empty: a later attempt succeeded. */
   readonly failure?: string;
   /** Counts only while `failure` is not empty. */
-  readonly failureReason?: ReasonFacts;
+  readonly failureReason?: ReasonFacts & { readonly failureType?: ContactFailure | undefined };
   /** The device rejected the content of the change. */
   readonly rejected?: boolean;
   /** Why the latest attempt to resolve the device failed, and how many have. */

@@ -19,7 +19,8 @@ export function cutOutcomes(outcomes: readonly DeviceOutcome[]): readonly Device
   const differences = Math.min(50, Math.ceil(DIFFERENCES / Math.max(1, outcomes.length)));
   let left = DIFFERENCES;
   let warningsLeft = WARNINGS;
-  return outcomes.map(({ warnings: all = [], reason, undo: _undo, shown: _shown, state: _state, ...outcome }) => {
+  return outcomes.map(({ warnings: all = [], reason, ...whole }) => {
+    const { undo: _undo, shown: _shown, state: _state, failureType: _failureType, ...outcome } = whole;
     const warnings = all.slice(0, warningsLeft).map((each) => cutText(each, WARNING_CHARACTERS));
     warningsLeft -= warnings.length;
     const kept = outcome.differences.slice(0, Math.min(differences, left));

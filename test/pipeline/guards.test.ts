@@ -283,3 +283,26 @@ test("a device that rejects the login after the approval is no longer in sync", 
   expect((await site.apply(plan)).state).not.toBe("applied");
   expect(await site.show("rotated1")).toMatchObject({ sync: { kind: "unchecked" }, readError: expect.any(String) });
 });
+
+test("a device whose host key changes after the approval is no longer in sync, unlike the other one of its plan", async () => {
+  const [old] = await site.imported(["rekeyed1", "rekeyed2"]);
+  const plan = await site.put(mtu("rekeyed", 9000, "rekeyed1", "rekeyed2"));
+  const { port } = old;
+  await old.stop();
+  await site.start("rekeyed1", { port });
+  expect((await site.apply(plan)).state).toBe("aborted");
+  const device = await site.show("rekeyed1");
+  expect(device).toMatchObject({ sync: { kind: "unchecked" }, readError: expect.stringContaining("host key") });
+  expect(device.isUnreachable).toBeUndefined();
+  expect((await site.show("rekeyed2")).sync.kind).toBe("in-sync");
+});
+
+test("a device that rejects the login after its preflight read is no longer in sync, although that read matched", async () => {
+  const [device] = await site.imported(["fading1"]);
+  const plan = await site.put(mtu("fading", 9000, "fading1"));
+  const action = { kind: "fail", tag: "access-denied", message: "rejected" } as const;
+  const laterLogins = [2, 3, 4, 5].map((occurrence) => ({ ...DOWN, id: String(occurrence), occurrence, action }));
+  device.setFaults([{ ...DOWN, operation: "edit-config" }, ...laterLogins]);
+  expect((await site.apply(plan)).state).toBe("aborted");
+  expect(await site.show("fading1")).toMatchObject({ sync: { kind: "unchecked" }, readError: expect.any(String) });
+});

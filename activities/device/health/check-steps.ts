@@ -49,7 +49,9 @@ export async function recordBaseline(attempt: DeviceAttempt): Promise<void> {
     await recordBefore(attempt, stateReport, tables);
   }).catch((error: unknown) => {
     if (isServerOutage(error)) throw error;
-    throw new StepError(failureKind(error), `health check unreadable before the change: ${attempt.describe(error)}`);
+    const kind = failureKind(error);
+    const message = `health check unreadable before the change: ${attempt.describe(error)}`;
+    throw new StepError(kind, message, kind, { cause: error });
   });
   const document: BaselineDocument = { format: FORMAT, baselines };
   await attempt.report({ baseline: await attempt.services.documents.put(JSON.stringify(document)) });

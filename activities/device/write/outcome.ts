@@ -1,6 +1,7 @@
 /** Journals the final outcome of a device. */
 import type { ShownDocument } from "../../../contract/documents.ts";
 import { cutOutcomes } from "../../../contract/temporal/cut-outcomes.ts";
+import type { ContactFailure } from "../../../contract/failure.ts";
 import type { DeviceOutcomeKind } from "../../../contract/plan-state.ts";
 import type { DeviceFacts } from "../../../contract/transaction-record.ts";
 import { canonicalText } from "../../../graph/documents/typed-documents.ts";
@@ -17,6 +18,7 @@ export interface Ending {
   readonly says?: readonly (string | undefined)[];
   readonly running?: Snapshot;
   readonly differences?: readonly Operation[];
+  readonly failureType?: ContactFailure | undefined;
 }
 
 const FACTS: Readonly<Record<DeviceOutcomeKind, Partial<DeviceFacts>>> = {
@@ -30,7 +32,7 @@ const FACTS: Readonly<Record<DeviceOutcomeKind, Partial<DeviceFacts>>> = {
 
 export async function finish(
   attempt: DeviceAttempt,
-  { kind, says = [], running, differences = [] }: Ending,
+  { kind, says = [], running, differences = [], failureType }: Ending,
 ): Promise<void> {
   const { id: device, name } = attempt.device;
   const facts: Partial<DeviceFacts> = { blocked: "no", ...FACTS[kind] };
@@ -54,7 +56,11 @@ export async function finish(
   ]);
   const undo = await undoRows(attempt);
   const shown = running && kind !== "applied" ? await keepShown(attempt, running) : undefined;
-  const details = { ...(undo.length > 0 && { undo }), ...(shown !== undefined && { shown }) };
+  const details = {
+    ...(undo.length > 0 && { undo }),
+    ...(shown !== undefined && { shown }),
+    ...(failureType && { failureType }),
+  };
   await attempt.report({ ...facts, ...(outcome && { outcome: { ...outcome, ...details } }) });
 }
 

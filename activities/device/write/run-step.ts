@@ -7,7 +7,7 @@ import { confirmDevice } from "./confirm-device.ts";
 import { type AttemptRequest, DeviceAttempt, FencedError, type WriteServices, errorText } from "./device-attempt.ts";
 import { finish } from "./outcome.ts";
 import { readAfterLoss } from "./read-after-loss.ts";
-import { briefCause, failureKind, isLoginRejected, failureFacts } from "./step-error.ts";
+import { briefCause, contactFailure, failureKind, isLoginRejected, failureFacts } from "./step-error.ts";
 import { undoDevice } from "./undo-device.ts";
 import { timestampText } from "../../../plan/text/time-text.ts";
 
@@ -29,9 +29,10 @@ export async function runStep(
     if (attempt === undefined) return { kind: failureKind(error), message: errorText(error) };
     const message = (await learnRefusedDeletes(attempt, error)) ?? attempt.describe(error);
     const reason = failureFacts(attempt, error);
+    const failureReason = { ...reason, failureType: contactFailure(error) };
     // The abort has its own reason. If the report fails, the workflow still gets the message.
     if (!(error instanceof FencedError && error.code === "decided"))
-      await attempt.report({ failure: message, failureReason: reason }).catch(() => undefined);
+      await attempt.report({ failure: message, failureReason }).catch(() => undefined);
     return { kind: failureKind(error), brief: briefCause(error), message, reason };
   }
 }
@@ -81,7 +82,7 @@ async function recordTrouble(attempt: DeviceAttempt, error: unknown): Promise<vo
     : attempt.describe(error);
   if (state === "intended" && (troubles + 1 >= CLEANUP_ATTEMPTS || isLoginRejected(error))) {
     attempt.warn(`the candidate may still hold this plan's uncommitted edit: ${cause}`);
-    return finish(attempt, { kind: "not-applied", says: [failure] });
+    return finish(attempt, { kind: "not-applied", says: [failure], failureType: contactFailure(error) });
   }
   const isPending = attempt.job.timerLeftMs > 0 && state !== "confirmed";
   const fires = Math.min(rollbackBy, (attempt.progress.sentAt ?? rollbackBy) + attempt.job.timing.confirmWindowMs);

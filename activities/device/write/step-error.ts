@@ -1,6 +1,6 @@
 /** Classifies the errors of a transaction step. */
 import type { StepResult } from "../../../contract/activities/transaction.ts";
-import { FailureType } from "../../../contract/failure.ts";
+import { type ContactFailure, FailureType } from "../../../contract/failure.ts";
 import { type ProviderError, ProviderErrorCode, isProviderError } from "../../../providers/error.ts";
 import { CredentialsError } from "../../../runtime/secrets/credentials.ts";
 import { ServerError } from "../../../runtime/api/server-client.ts";
@@ -15,8 +15,8 @@ export class StepError extends Error {
   readonly kind: FailureKind;
   readonly code: ReasonCode;
 
-  constructor(kind: FailureKind, message: string, code: ReasonCode = kind) {
-    super(message);
+  constructor(kind: FailureKind, message: string, code: ReasonCode = kind, options?: ErrorOptions) {
+    super(message, options);
     this.name = "StepError";
     this.kind = kind;
     this.code = code;
@@ -58,6 +58,15 @@ export function failureFacts(attempt: DeviceAttempt, error: unknown): ReasonFact
   const own = error instanceof RefusedError ? error.advice.remedy : undefined;
   const refresh = kind === "stale" || kind === "expired" ? `tenure plan refresh ${attempt.job.plan}` : undefined;
   return { code, subject, remedy: own ?? refresh };
+}
+
+/** Undefined if the error is not about the session. A StepError answers for its `cause`. */
+export function contactFailure(error: unknown): ContactFailure | undefined {
+  if (failureKind(error) === "unreachable") return FailureType.unreachable;
+  if (error instanceof StepError) return contactFailure(error.cause);
+  if (error instanceof CredentialsError || hasCode(error, [ProviderErrorCode.AuthenticationFailed]))
+    return FailureType.authenticationFailed;
+  return isLoginRejected(error) ? FailureType.hostKey : undefined;
 }
 
 const BRIEF_CAUSES: Readonly<Partial<Record<ProviderErrorCode, string>>> = {

@@ -102,7 +102,9 @@ export const testReport = schemaOf<TestReport>()(
   }),
 ).meta({ id: "DeviceTestReport" });
 
-const planOutcome = schemaOf<Omit<DeviceOutcome, "transaction" | "shown"> & { readonly name: string }>()(
+const planOutcome = schemaOf<
+  Omit<DeviceOutcome, "transaction" | "shown" | "failureType"> & { readonly name: string }
+>()(
   z.object({
     device: z.string(),
     name: z.string(),

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { AUTHORSHIPS } from "../../../plan/apply/write-answers.ts";
 import type { Lesson } from "../../documents.ts";
+import { CONTACT_FAILURES } from "../../failure.ts";
 import { type ReportedFacts, WRITE_KINDS, WRITE_STATES } from "../../transaction-record.ts";
 import { strings } from "../common.ts";
 import type { Output } from "../schema.ts";
@@ -16,6 +17,7 @@ const text = z.string().exactOptional();
 const flag = z.boolean().exactOptional();
 const count = z.number().int().min(0).exactOptional();
 const maybeText = z.string().optional();
+const failureType = z.enum(CONTACT_FAILURES).optional();
 
 const difference = z
   .object({ path: z.string(), expected: maybeText, found: maybeText, lines: text })
@@ -26,6 +28,7 @@ const outcome = z
     device: z.string(),
     kind: z.enum(["applied", "not-applied", "rolled-back", "compensated", "compensation-refused", "unknown"]),
     message: maybeText,
+    failureType,
     observation: maybeText,
     differences: z.array(difference),
     shown: text,
@@ -72,7 +75,7 @@ const facts: z.ZodType<ReportedFacts> = z.strictObject({
   stateReport: stateReportSchema.exactOptional(),
   warnings: strings.exactOptional(),
   failure: text,
-  failureReason: reasonFacts.exactOptional(),
+  failureReason: reasonFacts.extend({ failureType }).exactOptional(),
   rejected: flag,
   trouble: text,
   troubles: count,

@@ -8,9 +8,6 @@ import { entriesFor, sharedDocument } from "../../../graph/documents/shared-docu
 import { recordReach } from "../../inventory/devices/reach.ts";
 import { inGroups } from "../../base/in-groups.ts";
 import { recordTestResult } from "../plans/planning/cli-refusals.ts";
-import { FailureType } from "../../../contract/failure.ts";
-import { deviceOf } from "../../../plan/review/reason.ts";
-import { rejectsLogin, suspensionOf } from "../../inventory/credentials/suspended-credentials.ts";
 
 export interface PlanEnd {
   readonly outcomes: readonly DeviceOutcome[];
@@ -46,9 +43,12 @@ export async function recordOutcomes(
       revision: verified,
       unrelated: isAfterLoss ? "allow" : stored.options.unrelated,
     });
-    if (sync === undefined) return recordFailedContact(context, { device, transaction, ...outcome });
+    const { failureType, message = "" } = outcome;
+    // A device that the plan could not contact is no longer known to be in sync, whatever an earlier read showed.
+    if (failureType !== undefined) await recordReach(context, device, { code: failureType, message });
+    if (sync === undefined) return;
     // Drift on the device does not matter: it answered the transaction's last read.
-    const hasAnswered = sync.status === "true" || outcome.kind === "applied";
+    const hasAnswered = failureType === undefined && (sync.status === "true" || outcome.kind === "applied");
     if (hasAnswered && outcome.observation !== undefined) await recordReach(context, device);
     await recordCondition(store, {
       ...sync,
@@ -56,25 +56,6 @@ export async function recordOutcomes(
     });
     if (sync.status === "true") await recordMatch(store, device, verified);
   });
-}
-
-/** A device that a plan could not read is no longer known to be in sync. */
-async function recordFailedContact(
-  context: ServerContext,
-  { device: id, transaction, reason, message = "" }: DeviceOutcome,
-): Promise<void> {
-  const device = await context.store.device(id);
-  if (device === undefined) return;
-  const suspension = suspensionOf(context.credentials, device);
-  if (suspension !== undefined)
-    return recordReach(context, id, { code: FailureType.authenticationFailed, message: suspension });
-  // Without a transaction, the outcome only repeats what planning found.
-  if (transaction === undefined || reason === undefined) return;
-  // The other devices of an aborted transaction repeat the reason of the one that failed.
-  if (deviceOf(reason) !== device.name) return;
-  if (reason.code === "unreachable") await recordReach(context, id, { code: FailureType.unreachable, message });
-  else if (rejectsLogin(context.credentials, device))
-    await recordReach(context, id, { code: FailureType.authenticationFailed, message });
 }
 
 /** What `storePlan` kept beside the plan's documents. */

@@ -1,13 +1,13 @@
 /** Suspended credentials as users see them. */
 import type { SuspendedCredential } from "../../../contract/api/credentials/views.ts";
 import type { Alert } from "../../../contract/api/system/views.ts";
-import { credentialName, suspensionText } from "../../../contract/suspension.ts";
+import { credentialName } from "../../../contract/suspension.ts";
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { notFound } from "../../base/request-error.ts";
 import type { ServerContext } from "../server-context.ts";
 import { type CredentialGuard, type CredentialRecord, type CredentialSource, sourceKey } from "./credential-guard.ts";
-import { hasRejected, isPauseOver, isSuspended, isTrialDue, isWrongAt, pauseMs } from "./credential-state.ts";
+import { isPauseOver, isSuspended, isTrialDue, isWrongAt, pauseMs } from "./credential-state.ts";
 
 type Context = Pick<ServerContext, "store" | "credentials">;
 
@@ -31,22 +31,6 @@ export function retryCredentials(guard: CredentialGuard, wanted: string | undefi
   if (wanted !== undefined && retried.length === 0)
     throw notFound("not-suspended", "no suspended credential has this reference", "tenure credentials list");
   return retried.flatMap((record) => viewOf(record) ?? []);
-}
-
-/** Whether the device has rejected one of its credentials since it last accepted it. */
-export function rejectsLogin(guard: CredentialGuard, device: DeviceRecord): boolean {
-  return sourcesOf(device).some((each) => hasRejected(guard.stateOf(each), { device: device.name }));
-}
-
-/** Why Tenure does not log in to the device, if a suspension is the cause. */
-export function suspensionOf(guard: CredentialGuard, device: DeviceRecord): string | undefined {
-  const source = sourcesOf(device).find((each) => {
-    const state = guard.stateOf(each);
-    const isAffected =
-      isWrongAt(state, each.site) || each.use === "jump-host" || state.rejectedBy.includes(device.name);
-    return isSuspended(state) && isAffected;
-  });
-  return source && suspensionText(source);
 }
 
 export function credentialAlert(credential: SuspendedCredential): Alert {

@@ -53,9 +53,11 @@ export function outcomeOf(header: TransactionHeader, progress: DeviceProgress, a
     const message = [failure, trouble ?? "no worker reported on the device", next].filter(Boolean).join(". ");
     return { ...common, kind: "unknown", message, observation: undefined };
   }
-  return decision === "confirm" && progress.operations === 0
-    ? { ...common, kind: "applied", message: "nothing to write", observation: seen }
-    : { ...common, kind: "not-applied", message: [failure, abort?.reason].find(Boolean), observation: seen };
+  if (decision === "confirm" && progress.operations === 0)
+    return { ...common, kind: "applied", message: "nothing to write", observation: seen };
+  const failureType = failure ? progress.failureReason?.failureType : undefined;
+  const message = [failure, abort?.reason].find(Boolean);
+  return { ...common, kind: "not-applied", message, observation: seen, ...(failureType && { failureType }) };
 }
 
 /** The device's own failure, or else the cause of the abort that concerns it most. */
@@ -69,7 +71,7 @@ function outcomeReason(
   if (isUnresolved(progress)) return { code: "quarantined", subject, remedy: `tenure device resolve ${subject.name}` };
   if (decision === "confirm")
     return outcome === undefined || outcome.kind === "applied" ? undefined : { code: "unfinished", subject };
-  if (failure !== "") return failureReason ?? { code: "failed", subject };
+  if (failure !== "") return reasonFacts(failureReason ?? { code: "failed", subject });
   const cause = abort?.causes?.find((each) => deviceOf(each) === subject.name) ?? abort?.causes?.[0];
   return cause === undefined ? { code: abort?.kind ?? "aborted" } : reasonFacts(cause);
 }
