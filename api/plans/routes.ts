@@ -32,7 +32,7 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext, ci:
   const source = (request: FastifyRequest): DecisionSource => requestSource(request, store.users);
   app.addHook("onListen", () => prepareLargePlans(context));
 
-  route(app, "GET /v1/plans", ({ query }) => listPlans(context, query));
+  route(app, "GET /v1/plans", ({ query, request }) => listPlans(context, query, callerOf(request)));
   route(app, "GET /v1/plan-count", async ({ query }) => ({ total: await countPlans(context, query.device) }));
   route(app, "GET /v1/inbox", ({ actor, request }) =>
     inbox(context, { approver: actor, isUser: isUser(callerOf(request)), ...source(request) }),

@@ -4,27 +4,30 @@ import type { PlanSummary } from "../../../contract/api/plans/views.ts";
 import type { StatusView } from "../../../contract/api/system/views.ts";
 import { unrevertedGroups } from "../../../contract/unreverted-text.ts";
 import { Link } from "react-router";
+import { useRoute } from "../../api/queries.ts";
 import { url } from "../../api/request.ts";
 import { Failure, Loading, Notice } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
 import { Sentence, Time } from "../../components/text.tsx";
-import { useRole, useRoleOn, useSession } from "../identity/session.ts";
+import { useRole } from "../identity/session.ts";
 import { useInbox } from "../plans/plans-page.tsx";
 import { ChangeItems } from "./change-item.tsx";
+
+export const REFRESH = { refetchInterval: 10_000 } as const;
 
 export interface OverviewQueries {
   readonly status: UseQueryResult<StatusView>;
   readonly unfinished: UseQueryResult<readonly PlanSummary[]>;
 }
 
-export function NeedsYouCard({ status, unfinished }: OverviewQueries): ReactNode {
+export function NeedsYouCard({ status }: Pick<OverviewQueries, "status">): ReactNode {
+  const unfinished = useRoute("GET /v1/plans", { query: { state: "unfinished", concerns: "me" } }, REFRESH);
   const inbox = useInbox();
   const known = status.isSuccess ? status.data : undefined;
   const alerts = useAlerts(known);
-  const isMine = useIsMine(known);
   const approvals = inbox.isSuccess ? inbox.data : [];
   const all = unfinished.isSuccess ? unfinished.data : [];
-  const troubled = all.filter((plan) => plan.change?.status === "needs-attention" && isMine(plan));
+  const troubled = all.filter((plan) => plan.change?.status === "needs-attention");
   const drains = unrevertedGroups(known?.unreverted ?? []);
   const queries = [status, unfinished, ...(inbox.isEnabled ? [inbox] : [])];
   const isEmpty = alerts.length + drains.length + approvals.length + troubled.length === 0;
@@ -56,21 +59,6 @@ function Nothing({ queries }: { readonly queries: readonly UseQueryResult[] }): 
   if (queries.some(({ isError }) => isError)) return <p className="padded muted">Unknown.</p>;
   if (queries.some(({ isPending }) => isPending)) return <Loading />;
   return <p className="padded muted">Nothing needs you.</p>;
-}
-
-/** A person's own changes, and for an operator those on their devices. */
-function useIsMine(status: StatusView | undefined): (plan: PlanSummary) => boolean {
-  const user = useSession().data?.user;
-  const operates = useRoleOn("operator");
-  const operated = status?.devices.filter(operates) ?? [];
-  const names = new Set(operated.map(({ name }) => name));
-  // A summary names only the first devices, so one of the others may be theirs.
-  return ({ author, requestedBy, devices, deviceCount }) =>
-    user !== undefined &&
-    (user.roles.includes("operator") ||
-      [author, requestedBy].includes(user.name) ||
-      devices.some((name) => names.has(name)) ||
-      (names.size > 0 && deviceCount > devices.length));
 }
 
 interface ShownAlert {

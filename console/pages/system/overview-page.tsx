@@ -7,10 +7,8 @@ import { Loaded, Notice, errorLines } from "../../components/feedback.tsx";
 import { Card, PageHeader } from "../../components/page-header.tsx";
 import { ChangeItem } from "./change-item.tsx";
 import { ComingCard } from "./coming-card.tsx";
-import { NeedsYouCard } from "./needs-you-card.tsx";
+import { NeedsYouCard, REFRESH } from "./needs-you-card.tsx";
 import { NetworkCard } from "./network-card.tsx";
-
-const REFRESH = { refetchInterval: 10_000 } as const;
 
 export function OverviewPage(): ReactNode {
   const status = useRoute("GET /v1/status", {}, REFRESH);
@@ -23,7 +21,7 @@ export function OverviewPage(): ReactNode {
     <>
       <PageHeader title="Overview" about={known && `${counted(known.devices.length, "device")}.`} />
       <Notice tone="bad" title="Cannot load the status" lines={error ? errorLines(error) : []} />
-      <NeedsYouCard status={status} unfinished={unfinished} />
+      <NeedsYouCard status={status} />
       <NetworkCard status={status} unfinished={unfinished} />
       <ComingCard status={known} unfinished={unfinished.isSuccess ? unfinished.data : []} />
       <Card title="Recent changes" tools={<Link to="/plans">All changes</Link>}>

@@ -11,6 +11,10 @@ export const planFilter = z.object({
     .describe("`unfinished`: the current plan of each change that is neither applied nor cancelled."),
   per: z.enum(["plan", "change"]).optional().describe("`change`: only the current plan of each change."),
   author: z.string().optional(),
+  concerns: z
+    .literal("me")
+    .optional()
+    .describe("Only the caller's own plans, and those with a device on which the caller is an operator."),
   device: z.string().min(1).optional().describe("A name or selector."),
   service: z.string().optional(),
   limit: z.coerce.number<number>().int().min(1).optional().describe("Only this many of the newest."),

@@ -1,6 +1,8 @@
 import type { PlanFilter } from "../../../contract/api/plans/requests.ts";
 import type { PlanSummary } from "../../../contract/api/plans/views.ts";
 import type { PlanView } from "../../../graph/reads.ts";
+import { covers, scopeFor } from "../../../model/scoped-roles.ts";
+import type { Caller } from "../../base/identity/caller.ts";
 import { findDevices } from "../../inventory/devices/find-device.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
 import { planLine } from "./plan-detail.ts";
@@ -25,19 +27,27 @@ interface Criterion {
   readonly recordedKeys?: (view: PlanView) => readonly string[];
 }
 
-/** Oldest first. */
-export async function listPlans(context: RequestContext, filter: PlanFilter): Promise<readonly PlanSummary[]> {
+type PlanTest = (view: PlanView) => Promise<boolean>;
+
+/** Oldest first. `concerns` needs the `caller`. */
+export async function listPlans(
+  context: RequestContext,
+  filter: PlanFilter,
+  caller?: Caller,
+): Promise<readonly PlanSummary[]> {
   const { state, per, limit = Infinity } = filter;
   const criteria = await criteriaOf(context, filter);
+  const concerns = filter.concerns && caller && (await concernOf(context, caller));
+  const matches: PlanTest = async (view) => (await meetsAll(context, view, criteria)) && (concerns?.(view) ?? true);
   const read = changeReader(context);
   const lines = (views: readonly PlanView[]): Promise<readonly PlanSummary[]> =>
     inGroups(inCreationOrder(views).slice(-limit), (view) => planLine(context, view, read));
-  if (state === "unfinished") return lines(await unfinishedMatches(context, read, criteria));
+  if (state === "unfinished") return lines(await unfinishedMatches(context, read, matches));
   const classes: readonly ListedClass[] = state === "open" ? OPEN_PLAN_STATES : [state ?? "all"];
   const isWanted = async (view: PlanView): Promise<boolean> =>
-    (per !== "change" || (await standsForChange(view, read))) && meetsAll(context, view, criteria);
+    (per !== "change" || (await standsForChange(view, read))) && matches(view);
   const search = { first: criteria[0], isWanted, limit };
-  const isPlain = criteria.length === 0 && per !== "change";
+  const isPlain = criteria.length === 0 && concerns === undefined && per !== "change";
   const index = await context.store.planIndex();
   const found = await Promise.all(
     classes.map(async (among) =>
@@ -55,12 +65,12 @@ async function standsForChange(view: PlanView, read: ChangeReader): Promise<bool
 async function unfinishedMatches(
   context: RequestContext,
   read: ChangeReader,
-  criteria: readonly Criterion[],
+  matches: PlanTest,
 ): Promise<readonly PlanView[]> {
   const found: PlanView[] = [];
   for (const { change } of await unfinishedChanges(context, read)) {
     const view = await findPlan(context.store, currentPlan(change).id);
-    if (await meetsAll(context, view, criteria)) found.push(view);
+    if (await matches(view)) found.push(view);
   }
   return found;
 }
@@ -81,15 +91,28 @@ async function criteriaOf(
     const devices = await findDevices(store, [device]);
     criteria.push({ grouping: BY_DEVICE, keys: new Set(devices.map(({ name }) => name)) });
   }
-  if (author !== undefined)
-    criteria.push({ grouping: BY_AUTHOR, keys: new Set([author]), recordedKeys: ({ plan }) => [plan.author] });
+  if (author !== undefined) criteria.push(byAuthor(author));
   return criteria;
+}
+
+function byAuthor(author: string): Criterion {
+  return { grouping: BY_AUTHOR, keys: new Set([author]), recordedKeys: ({ plan }) => [plan.author] };
+}
+
+/** Undefined for an operator of the whole network, whom every plan concerns. */
+async function concernOf(context: RequestContext, caller: Caller): Promise<PlanTest | undefined> {
+  const scope = scopeFor(caller, ["operator"]);
+  if (scope === undefined) return undefined;
+  const operated = (await context.store.devices()).filter((device) => covers(scope, device));
+  const onDevices = { grouping: BY_DEVICE, keys: new Set(operated.map(({ name }) => name)) };
+  return async (view) =>
+    (await meetsAll(context, view, [byAuthor(caller.name ?? "")])) || meetsAll(context, view, [onDevices]);
 }
 
 interface Search {
   /** It narrows the candidates. */
   readonly first: Criterion | undefined;
-  readonly isWanted: (view: PlanView) => Promise<boolean>;
+  readonly isWanted: PlanTest;
   readonly limit: number;
 }
 

@@ -184,3 +184,25 @@ test("with a scope, only its author can cancel a submission that has no plan yet
     expect((await api.as("ams-operator", "POST /v1/plans/p-newnewne/cancel", {})).status).toBe(status);
   }
 });
+
+test("a plan concerns its author, and the operators of any of its devices, also of those that its summary omits", async () => {
+  const { api } = await openScopedLab();
+  const { store } = api;
+  const { plan: model } = (await store.plan("p-fraaaaaa"))!;
+  const header = JSON.parse(await store.documents.getText(model.digest));
+  const others = Array.from({ length: 25 }, (_, index) => `aa${index}`);
+  for (const [plan, unread, author] of [
+    ["p-foreignx", others, "tester"],
+    ["p-lastonex", [...others, "ams1"], "tester"],
+    ["p-authored", others, "ams-operator"],
+  ] as const) {
+    const digest = await store.documents.put(canonicalJson({ ...header, unread }));
+    await store.putPlan({ plan: { ...model, plan, digest, author }, state: "waiting" });
+  }
+  const concerning = async (user: string, query = "&state=unfinished") =>
+    (await api.as(user, `GET /v1/plans?concerns=me${query}`)).body.map(({ plan }) => plan).sort();
+  expect(await concerning("ams-operator")).toEqual(["p-amsaaaaa", "p-authored", "p-lastonex"]);
+  expect(await concerning("ams-operator", "")).toEqual(await concerning("ams-operator"));
+  expect(await concerning("ams-approver")).toEqual([]);
+  expect(await concerning("operator")).toHaveLength(5);
+});
