@@ -8,6 +8,8 @@ export interface LastRead {
   /** The version that was read at `readAt`. After a crash, there may be a later one. Release 0.16.0 omits it. */
   readonly version?: number | undefined;
   readonly readAt?: string | undefined;
+  /** When a read last failed. The journal has only the first of equal failures. */
+  readonly failedAt?: string | undefined;
   readonly missed?: MissedReads | undefined;
   readonly model?: string | undefined;
   readonly release?: string | undefined;

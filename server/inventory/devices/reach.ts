@@ -3,13 +3,9 @@ import type { DeviceView } from "../../../contract/api/devices/views.ts";
 import { CANCELLED_READ, FailureType } from "../../../contract/failure.ts";
 import type { ConditionView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import { getOrCreate } from "../../../model/grouped.ts";
 import type { ServerContext } from "../server-context.ts";
 import { recordUncompared } from "./lifecycle/replacement.ts";
 import { recordCondition } from "./record-condition.ts";
-
-/** By device id. The journal has only the first of equal failures. */
-const failureTimes = new WeakMap<GraphStore, Map<string, number>>();
 
 export async function recordReach(
   { store, readTimes }: Pick<ServerContext, "store" | "readTimes">,
@@ -18,7 +14,7 @@ export async function recordReach(
 ): Promise<void> {
   if (failure?.code === CANCELLED_READ) return;
   if (failure === undefined) readTimes.set(id, Date.now());
-  else getOrCreate(failureTimes, store, () => new Map()).set(id, store.clock.history().now);
+  else store.running.reads.update(id, { failedAt: new Date(store.clock.history().now).toISOString() });
   const status = async (type: string) => (await store.condition({ kind: "device", id }, type))?.status;
   // The device may have come back with another configuration, and not every read is compared.
   if (failure === undefined && (await status("Reachable")) === "false" && (await status("InSync")) === "true")
@@ -36,11 +32,12 @@ type Contact = Pick<DeviceView, "readError" | "isUnreachable" | "lastContact">;
 
 /** `reach` is the device's condition. A rejected login or an unreadable configuration is an answer. */
 export function contactOf(store: GraphStore, id: string, reach: ConditionView | undefined): Contact {
-  const lastContact = store.running.reads.all.get(id)?.readAt;
+  const { readAt: lastContact, failedAt = "" } = store.running.reads.all.get(id) ?? {};
   if (reach === undefined || reach.status === "true") return { lastContact };
   if (reach.reason !== FailureType.unreachable) return { readError: reach.message, lastContact };
   // The read for a plan leaves the condition as it is, because it does not compare the whole device.
-  const hasAnswered = Date.parse(lastContact ?? "") > (failureTimes.get(store)?.get(id) ?? Infinity);
+  // After a crash, the condition may be newer than the saved time. Without that time, the failure counts as the later.
+  const hasAnswered = Date.parse(lastContact ?? "") > Math.max(Date.parse(failedAt), Date.parse(reach.time));
   return hasAnswered ? { lastContact } : { readError: reach.message, isUnreachable: true, lastContact };
 }
 

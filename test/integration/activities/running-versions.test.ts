@@ -1,6 +1,6 @@
 /** What a version keeps of a read, and through which maintenance. No device or workflow runs. */
 import { readdirSync, statSync, utimesSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { DeviceDocuments } from "../../../activities/device/device-documents.ts";
 import { dataFromXmlText } from "../../../codec/xml/data-from-xml-text.ts";
@@ -13,6 +13,7 @@ import { configurationTree } from "../../../plan/review/configuration-text.ts";
 import { configFromJson, configRead } from "../../../providers/read.ts";
 import { openSecretBox } from "../../../runtime/secrets/secrets.ts";
 import { WatchService } from "../../../server/operations/devices/watch/watch-service.ts";
+import { contactOf, recordReach } from "../../../server/inventory/devices/reach.ts";
 import { LARGE_CHANGE_NODES, LARGE_DIFF_NODES } from "../../../server/inventory/running/compare-contents.ts";
 import { unmanagedTexts } from "../../../server/inventory/running/unmanaged-texts.ts";
 import { diffVersions } from "../../../server/inventory/running/version-diff.ts";
@@ -277,4 +278,25 @@ test("the user of a notification is the author of the next read only", async () 
   for (const host of ["b", "c"]) await read(`<host>${host}</host>`);
   const { rows } = await listVersions(store, "r1", { limit: 2 });
   expect(rows.map(({ author }) => author)).toEqual([{ kind: "unknown" }, { kind: "device", user: "frank" }]);
+});
+
+test.for([
+  { last: "read", isUnreachable: undefined },
+  { last: "failure", isUnreachable: true },
+])("after a restart, a device is unreachable only if a failure was last: $last", async ({ last, isUnreachable }) => {
+  const { store, context, read } = await open();
+  const failure = { code: "Unreachable", message: "no answer" };
+  const aSecondLater = () => vi.setSystemTime(Date.now() + 1000);
+  onTestFinished(() => void vi.useRealTimers());
+  await recordReach(context, DEVICE, failure);
+  aSecondLater();
+  await read("<host>a</host>");
+  aSecondLater();
+  if (last === "failure") await recordReach(context, DEVICE, failure);
+  await store.close();
+
+  const reopened = await openStore({ dataFolder: dirname(store.paths.access) });
+  onTestFinished(() => reopened.close());
+  const reach = await reopened.condition({ kind: "device", id: DEVICE }, "Reachable");
+  expect(contactOf(reopened, DEVICE, reach).isUnreachable).toBe(isUnreachable);
 });
