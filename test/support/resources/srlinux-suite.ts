@@ -63,6 +63,20 @@ export function srlinuxSuite(set: ModuleSet): void {
       .map(formatDiagnostic)
       .join("\n");
 
+  test("a list for packets changes its IP version only while no filter uses it", async () => {
+    const lab = new ResourceLab(schema);
+    const list = (prefix: string): object =>
+      resource("PrefixList", "list", { name: "l", entries: [{ prefix }], forPackets: true });
+    const entries = [{ sequence: 10, action: "deny", sourcePrefixList: "l" }];
+    await lab.put([list("2001:db8::/32")]);
+    await lab.put([list("192.0.2.0/24")]);
+    expect(lab.text()).not.toContain("2001:db8");
+    await lab.put([resource("ACL", "acl", { name: "a", version: "ipv4", entries })]);
+    expect(await lab.refusals([list("2001:db8::/32")])).toMatchObject([
+      { message: expect.stringContaining("ipv4 prefix list l cannot change its IP version") },
+    ]);
+  });
+
   test("a trunk takes no address of its own", async () => {
     const lab = await labWith(bridged(10, 10, "vlan-10"));
     expect(await refusal(lab, "Interface", { name, ipv4: ["192.0.2.1/24"] })).toContain("is a switchport");

@@ -11,6 +11,7 @@ import {
 } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { numberEntries } from "../../../mapping/entry-places.ts";
+import { refuseVersionChangeInUse } from "../../../mapping/prefix-list-version.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
 import { clause, words } from "../../../mapping/line-words.ts";
 import { rulesOf, shownEntries } from "../lines.ts";
@@ -18,6 +19,8 @@ import { rulesOf, shownEntries } from "../lines.ts";
 const LISTS = { ipv4: "ip-prefix-list", ipv6: "ipv6-prefix-list" } as const;
 const ANY = { ipv4: "0.0.0.0/0 le 32", ipv6: "::/0 le 128" } as const;
 const RULE = /^(permit|deny) (\S+\/\d+)(?: ge (\d+))?(?: le (\d+))?$/u;
+const DEFINITIONS = /^ip(?:v6)?-prefix-list$/u;
+const USES = /prefix|(?:accept|distribute|filter|group)[- ]list|neighbor-filter|boundary/u;
 
 export function prefixListNamed(root: ConfigNode, version: IpVersion, name: string): ConfigNode {
   return root.at(LISTS[version], name);
@@ -39,6 +42,7 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
     const { root, spec, present } = request;
     const version = listVersion(spec);
     refuseNamesake(request);
+    refuseVersionChangeInUse(request, { within: root, definitions: DEFINITIONS, uses: USES });
     const list = prefixListNamed(root.for("name"), version, spec.name).create().for("entries");
     const earlier = present?.nodes?.find(({ text }) => text === list.text) ?? list;
     const { places, refusal } = numberEntries<PrefixEntry>(entriesIn(earlier, version), spec.entries);
@@ -58,13 +62,10 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
   lacks: { forPackets: "FRR filters no packets" },
 };
 
-/**
- * The kind knows a list by its name alone, so the document would replace the list of the other IP version.
- * The route maps and neighbors that use it would then name a missing list.
- */
-function refuseNamesake({ root, spec, present }: ResourceRequest<PrefixListSpec>): void {
+/** The kind knows a list by its name alone, so a new document would replace the list of the other IP version. */
+function refuseNamesake({ root, spec, previous, present }: ResourceRequest<PrefixListSpec>): void {
   const other = present?.spec && listVersion(present.spec);
-  if (other === undefined || other === listVersion(spec)) return;
+  if (other === undefined || other === listVersion(spec) || previous !== undefined) return;
   root.refuse(
     "InvalidArgument",
     "name",

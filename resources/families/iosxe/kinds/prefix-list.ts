@@ -10,6 +10,7 @@ import {
 } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { numberEntries } from "../../../mapping/entry-places.ts";
+import { refuseVersionChangeInUse } from "../../../mapping/prefix-list-version.ts";
 import { isSameSpec } from "../../../mapping/whole-objects.ts";
 import { plainPrefix } from "../../../kinds/notation.ts";
 import { native } from "../native.ts";
@@ -23,6 +24,7 @@ const FLAT = "prefix-lists/prefixes";
 const NESTED = "prefix-list/prefixes";
 const UNNUMBERED = "prefix-lists/name-only-prefixes";
 const DESCRIPTION = "prefix-lists/prefix-list-description";
+const DEFINITIONS = /^(?:prefixes|name-only-prefixes|prefix-list-description)$/u;
 const ALL_REPLACED = "the list is in use and no entry keeps its number";
 /** The path of an entry, in either form. */
 export const ENTRY_PATH = /\/prefix-lists?\/prefixes\[name=.*\](?:\/seq)?\[no='\d+'\]$/u;
@@ -67,7 +69,9 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
         readList(name, nodes),
       ),
     ),
-  ensure({ root, spec, previous, present }) {
+  ensure(request) {
+    const { root, spec, previous, present } = request;
+    refuseVersionChangeInUse(request, { within: native(root), definitions: DEFINITIONS, uses: /prefix/u });
     const ip = containerOf(root.for("entries"), listVersion(spec));
     const nodes = listNodes(root.for("entries"), listVersion(spec), spec.name);
     for (const node of nodes) node.only();

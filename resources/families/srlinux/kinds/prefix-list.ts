@@ -10,6 +10,7 @@ import {
   prefixListKind,
 } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { refuseVersionChangeInUse } from "../../../mapping/prefix-list-version.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
 import { ACL } from "../acl-binding.ts";
 
@@ -29,13 +30,16 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
         ]),
       ),
   ],
-  ensure({ root, spec, present }) {
+  ensure(request) {
+    const { root, spec, present } = request;
     if (present?.spec !== undefined && present.spec.forPackets !== spec.forPackets)
       root.refuse(
         "InvalidArgument",
         "forPackets",
         `${spec.name} exists as a list for ${spec.forPackets ? "routes" : "packets"}; choose another name`,
       );
+    if (spec.forPackets)
+      refuseVersionChangeInUse(request, { within: root.at(ACL), definitions: /^match-list$/u, uses: /prefix-list/u });
     const list = spec.forPackets
       ? packetList(root.for("forPackets"), listVersion(spec), spec.name)
       : root.for("name").at(PREFIX_SET, spec.name);

@@ -264,6 +264,16 @@ function iosxeLaws(newLab: () => ResourceLab): void {
     expect(lab.text()).not.toMatch(/10\.0\.1|match ip /u);
   });
 
+  test.for(["a service", "no service"])("a list keeps its IP version for a route map of %s", async (owner) => {
+    const lab = newLab();
+    await lab.put([list(hosts(1)), policy([matchesList])]);
+    if (owner === "no service") lab.forgetServices();
+    await lab.put([list(hosts(1))]);
+    expect(await lab.refusals([list([{ prefix: "2001:db8::/32" }])])).toMatchObject([
+      { message: expect.stringMatching(/cannot change its IP version while .*route-map\[name='p'\]/u) },
+    ]);
+  });
+
   test("case 333: an import that lacks the first entry breaks a policy only if the list is then empty", async () => {
     const lab = newLab();
     await lab.put([list(hosts(1, 2))]);

@@ -102,11 +102,34 @@ describe.for(["shutdown", "shutdown message maint"])("a group with %s", (line) =
   });
 });
 
-test("a prefix list cannot change its IP version, because its users would lose it", async () => {
-  const { lab } = await cliLab("frr", "!\n");
+describe("the IP version of a prefix list", () => {
   const list = (prefix: string): object => resource("PrefixList", "own", { name: "OWN", entries: [{ prefix }] });
-  await lab.put([list("2001:db8::/32")]);
-  expect(await lab.refusals([list("192.0.2.0/24")])).toMatchObject([
-    { message: expect.stringContaining("has an ipv6 prefix list named OWN") },
-  ]);
+  const statements = [{ name: 10, match: { prefixList: "OWN" }, action: "accept" }];
+  const policy = resource("RoutingPolicy", "map", { name: "OWN", statements });
+  const OWN = "ip prefix-list OWN seq 5 permit 192.0.2.0/24\n";
+
+  test.for([
+    ["is unused", []],
+    ["has its only user in the same put", [policy]],
+  ] as const)("can change if the list %s", async ([, others]) => {
+    const { lab, text } = await cliLab("frr", "!\n");
+    await lab.put([list("192.0.2.0/24"), ...others]);
+    await lab.put([list("2001:db8::/32"), ...others]);
+    expect(text()).toContain("ipv6 prefix-list OWN");
+    expect(text()).not.toMatch(/ip (?:address )?prefix-list/u);
+  });
+
+  test.for([
+    "route-map IN permit 10\n match ip address prefix-list OWN\nexit\n",
+    "router bgp 65000\n neighbor 10.0.0.1 remote-as 65001\n address-family ipv4 unicast\n  neighbor 10.0.0.1 prefix-list OWN in\n exit-address-family\nexit\n",
+    "router ospf\n area 0.0.0.1 filter-list prefix OWN in\nexit\n",
+    "router rip\n distribute-list prefix OWN in\nexit\n",
+    "interface eth1\n ip multicast boundary oil OWN\nexit\n",
+  ])("cannot change while %j uses the list", async (user) => {
+    const { lab } = await cliLab("frr", OWN + user);
+    await lab.put([list("192.0.2.0/24")]);
+    expect(await lab.refusals([list("2001:db8::/32")])).toMatchObject([
+      { message: expect.stringContaining("ipv4 prefix list OWN cannot change its IP version") },
+    ]);
+  });
 });
