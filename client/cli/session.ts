@@ -28,6 +28,8 @@ export interface Session {
   result(value: object, text: () => string | readonly TextLine[]): void;
   /** One line for people, on standard error; nothing under `--json`. */
   remark(text: string): void;
+  /** A remark that `--json` keeps in the `warningLines` of a later result. */
+  warn(text: string): void;
 }
 
 export function createSession(terminal: Terminal, form: OutputForm): Session {
@@ -35,6 +37,11 @@ export function createSession(terminal: Terminal, form: OutputForm): Session {
   const actor = localActor(terminal.environment);
   const progress = createProgress(terminal, form);
   const seen: SeenReply = {};
+  const warningLines: string[] = [];
+  const remark = (text: string): void => {
+    progress.clear();
+    if (form === "text") terminal.err(linesText([text]));
+  };
   return {
     seen,
     zone: () => seen.timeZone ?? DEFAULT_ZONE,
@@ -46,19 +53,21 @@ export function createSession(terminal: Terminal, form: OutputForm): Session {
     progress,
     result: (value, text) => {
       progress.clear();
-      const result = form === "json" ? JSON.stringify(withTimeDoubt(value, seen)) : text();
+      const result = form === "json" ? JSON.stringify(withWarnings(value, seen, warningLines)) : text();
       if (typeof result === "string") terminal.out(withNewline(result));
       else printLines(terminal, result);
     },
-    remark: (text) => {
-      progress.clear();
-      if (form === "text") terminal.err(linesText([text]));
+    remark,
+    warn: (text) => {
+      warningLines.push(text);
+      remark(text);
     },
   };
 }
 
-function withTimeDoubt(value: object, { timeDoubt }: SeenReply): object {
-  return timeDoubt === undefined || Array.isArray(value) ? value : { ...value, timeDoubt };
+function withWarnings(value: object, { timeDoubt }: SeenReply, warningLines: readonly string[]): object {
+  const warnings = { ...(timeDoubt !== undefined && { timeDoubt }), ...(warningLines.length > 0 && { warningLines }) };
+  return Array.isArray(value) ? (value as object) : { ...value, ...warnings };
 }
 
 /** Also under `--json`, because a result that is a list has no place for it. */

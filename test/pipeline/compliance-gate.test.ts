@@ -45,6 +45,7 @@ test.concurrent("a rule is reviewed, stops an earlier plan, edits and accepted d
 
   const removal = JSON.parse((await tenure("definition", "remove", "compliance.a", "--json")).out) as PlanDetail;
   expect((await tenure("plan", "show", removal.plan)).out).toContain("Warning: removes compliance rule a.");
+  expect(removal).toHaveProperty("warningLines", [expect.stringContaining("Warning: removes compliance rule a")]);
   expect((await site.apply(removal)).state).toBe("applied");
   expect((await tenure("set", "a1", MTU, "1400", "--record")).code).toBe(0);
 });

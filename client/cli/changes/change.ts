@@ -95,6 +95,6 @@ function warnOfSkipped(session: Session, { findings = [], notices = [] }: Propos
   const reviewed = session.form === "text" ? notices : [];
   for (const each of findings) {
     const isSkipped = each.code === "volatile-entry" || each.code === "cli-text";
-    if (isSkipped && !reviewed.some((notice) => notice.includes(each.message))) session.remark(findingText(each));
+    if (isSkipped && !reviewed.some((notice) => notice.includes(each.message))) session.warn(findingText(each));
   }
 }

@@ -81,7 +81,7 @@ export function addConvert(program: Command, cli: CliRun): void {
       const text = written(tree, options, file.name);
       if (read.kind === "ok") reportWarnings(session, [...read.warnings, ...scopeWarnings(tree)]);
       const secrets = countSecrets(tree, profile);
-      if (secrets > 0) session.remark(`warning: the output contains secrets in clear text (${String(secrets)})`);
+      if (secrets > 0) session.warn(`warning: the output contains secrets in clear text (${String(secrets)})`);
       // A goal is the bytes that a digest is of; only a reader gets a final newline.
       if (options.to === "goal" && session.form === "text") {
         printDocument(session.terminal, text);

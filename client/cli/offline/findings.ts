@@ -22,7 +22,6 @@ export function findingLine(finding: Diagnostic): string {
   );
 }
 
-/** Every warning as a remark. */
 export function reportWarnings(session: Session, warnings: readonly Diagnostic[]): void {
-  for (const each of warnings) session.remark(findingLine(each));
+  for (const each of warnings) session.warn(findingLine(each));
 }

@@ -53,10 +53,11 @@ export async function showPlan(
   const { fetchHeader, fetchPlan, withListOrders } = await import("./plan-file.ts");
   const { displayLines, planDisplay } = await import("./plan-display.ts");
   if (session.form === "json") {
-    session.result(
-      plan.proposal === undefined ? plan : { ...plan, header: await fetchHeader(session, plan.digest) },
-      () => [],
-    );
+    const header = plan.proposal === undefined ? undefined : await fetchHeader(session, plan.digest);
+    const request = { params: { plan: plan.plan }, query: { limit: 1 } };
+    const { warnings } = await session.api.call("GET /v1/plans/:plan/review", request);
+    for (const warning of warnings) session.warn(`Warning: ${warning}`);
+    session.result({ ...plan, header }, () => []);
     return;
   }
   const documents = await withListOrders(session, await fetchPlan(session, plan.plan, plan.digest));

@@ -582,6 +582,8 @@ describe("secrets, offline", () => {
     const goal = await lab.run(["convert", ...examples, "--to", "goal", "new.xml"]);
     expect(goal.out).toContain("new secret");
     expect(goal.err).toContain("secrets in clear text (1)");
+    const json = await lab.run(["convert", ...examples, "--to", "goal", "new.xml", "--json"]);
+    expect(JSON.parse(json.out).warningLines).toEqual(goal.err.trimEnd().split("\n"));
   });
 
   test("without its key nobody can say whether a fingerprint is of this secret; all else of a goal file is compared", async () => {

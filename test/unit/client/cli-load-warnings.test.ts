@@ -20,12 +20,12 @@ test.each([
 ])("load warns of each skipped entry when the submission is $kind", async (view) => {
   const remarks: string[] = [];
   const session = {
-    api: { call: () => Promise.resolve(view), text },
+    api: { call: (route) => Promise.resolve(route.endsWith("/review") ? { warnings: [] } : view), text },
     form: "json",
     progress: { show: () => undefined, clear: () => undefined },
     seen: {},
     result: () => undefined,
-    remark: (text: string) => remarks.push(text),
+    warn: (text: string) => remarks.push(text),
   } as unknown as Session;
   await followChange(session, { submission: "s", plan: "p" }, { wait: true }, { isLoad: true });
   expect(remarks).toEqual(["warning: device r1 /m:arp[ip='a']: not loaded [volatile-entry]"]);
