@@ -127,4 +127,5 @@ test("each form of a report on running configuration gives the reads, and the pa
   expect(reportCsv(report, "UTC")).toMatch(
     /^revision,rule,severity,device,read_at,[^]*r2,2030\S+,pass[^]*r5,,unknown/u,
   );
+  expect(reportCsv(report, "UTC")).toMatch(/^revision,.*,read_error\r?$[^]*,r2,.*,<timeout>\r?$[^]*,r5,.*,\r?$/mu);
 });

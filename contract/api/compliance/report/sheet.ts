@@ -6,10 +6,11 @@ const HEAD = [
   ...["revision", "rule", "severity", "device", "drift", "result", "reason", "path", "value", "message", "owners"],
   ...["introduced", "time", "plan", "author", "approvers", "origin", "waiver", "waiver_expires", "waiver_approvers"],
 ];
+const DEVICE_COLUMN = HEAD.indexOf("device");
 
 type Sheet = readonly [head: readonly string[], rows: readonly (readonly string[])[]];
 
-/** A report of running configuration has `read_at` in place of `drift`. */
+/** A report of running configuration has `read_at` in place of `drift`, and ends with `read_error`. */
 export function reportSheet(
   { revision, rules, drifted, unverified = [], reads }: ComplianceReport,
   zone: string,
@@ -30,9 +31,12 @@ export function reportSheet(
       return (ends.length === 0 ? [[]] : ends).map((end) => [...start, ...end]);
     }),
   );
+  const filled = rows.map((row) => HEAD.map((_, column) => row[column] ?? ""));
+  if (reads === undefined) return [HEAD, filled];
+  const errors = new Map(reads.map(({ device, readError }) => [device, readError]));
   return [
-    HEAD.map((name) => (reads && name === "drift" ? "read_at" : name)),
-    rows.map((row) => HEAD.map((_, column) => row[column] ?? "")),
+    [...HEAD.map((name) => (name === "drift" ? "read_at" : name)), "read_error"],
+    filled.map((row) => [...row, errors.get(row[DEVICE_COLUMN] ?? "") ?? ""]),
   ];
 }
 
