@@ -3,6 +3,7 @@ import { afterAll, expect, test } from "vitest";
 import { parseConfig } from "../../simulator/shell/config-lines.ts";
 import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
 import { readModules } from "../../simulator/simulator-config.ts";
+import { FREEZE, calendarText } from "../support/calendar-site.ts";
 import { commandLine } from "../support/cli/lab.ts";
 import { LOGIN, failureOf, startSite } from "../support/pipeline-site.ts";
 import { ciSet } from "../support/resources/ci-sets.ts";
@@ -97,4 +98,15 @@ test("errors have their line in the text of Junos", async () => {
     "interfaces { ge-0/0/2 { mtu large; } }",
   ])
     expect.soft(await errorLines("j1", `${start}\n${text}`), text).toEqual([3]);
+});
+
+test("it has the window that a calendar gives the later plan", async () => {
+  await addSwitch("frozen");
+  const text = "vlan 10\n name guests\n";
+  expect((await reviewOf(await load(["frozen"], text))).schedule).toBeUndefined();
+  await site.apply(await site.put(calendarText("frozen", { freezes: FREEZE.freezes })));
+  const { schedule } = await reviewOf(await load(["frozen"], text));
+  expect(schedule).toMatchObject([{ devices: ["frozen"], calendars: ["frozen"], isOpen: false, freeze: "audit" }]);
+  const { plan } = await load(["frozen"], text, { mode: "plan" });
+  expect(schedule).toEqual(plan.schedule);
 });

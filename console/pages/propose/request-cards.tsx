@@ -2,6 +2,7 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { splitCautions } from "../../../plan/text/device-limits.ts";
+import { slotLines } from "../../../plan/text/schedule-text.ts";
 import { DIFF_PAGE, Diff } from "../../components/diff.tsx";
 import { Failure, Lines } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
@@ -47,6 +48,7 @@ export function ChangesCard({ request, unchanged }: RequestProps & { readonly un
   const { checked, isOutdated } = request;
   if (checked === undefined) return null;
   const { review } = checked;
+  const windows = review.schedule?.flatMap(slotLines) ?? [];
   return (
     <>
       <Card title="Changes" tools={isOutdated && <span className="badge warn">out of date: check again</span>}>
@@ -56,7 +58,7 @@ export function ChangesCard({ request, unchanged }: RequestProps & { readonly un
         <Rows key={checked.submission} checked={checked} />
         {!review.isEmpty && (
           <div className="padded">
-            <Lines lines={[...review.terms, ...splitCautions(review).terms]} />
+            <Lines lines={[...windows, ...review.terms, ...splitCautions(review).terms]} />
           </div>
         )}
       </Card>

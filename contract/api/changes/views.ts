@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { errorBody, runningShape, strings } from "../common.ts";
-import { planDetail, planReviewPage } from "../plans/views.ts";
+import { planDetail, planReviewPage, scheduleSlot } from "../plans/views.ts";
 import type { Output } from "../schema.ts";
 import { reasonList } from "../reasons.ts";
 
@@ -32,6 +32,7 @@ export const previewReview = planReviewPage
     cautions: strings.describe("Further warnings: skipped lines, obstacles, and approved changes that it affects."),
     isEmpty: z.boolean().describe("It changes neither a device nor desired state."),
     leavesDrift: z.boolean().describe("A device has other drift, which `includeDrift` would correct."),
+    schedule: z.array(scheduleSlot).optional().describe("If a calendar applies: the next windows, the first 50."),
   })
   .meta({ id: "PreviewReview" });
 export type PreviewReview = Output<typeof previewReview>;

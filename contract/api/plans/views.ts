@@ -156,7 +156,7 @@ const consent = z
   })
   .meta({ id: "TeamConsent", description: "A team that must approve a plan, and why." });
 
-const scheduleSlot = z
+export const scheduleSlot = z
   .object({
     devices: strings.describe("The first 20 names."),
     deviceCount: z.int(),

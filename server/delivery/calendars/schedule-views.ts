@@ -4,7 +4,7 @@ import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import { type ApprovalWindow, hasExpired, heldText } from "../../../plan/approval/approval-window.ts";
+import { type ApprovalWindow, LATEST_TIME, hasExpired, heldText } from "../../../plan/approval/approval-window.ts";
 import { timesOf } from "../../../plan/approval/requested-window.ts";
 import { reasonsLine } from "../../../plan/review/reason.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
@@ -13,7 +13,7 @@ import { planWindow, isDeferred } from "../../base/stored/stored-plan.ts";
 import { zoneRulesWarnings } from "../../base/zone-rules.ts";
 import type { ZoneContext } from "../../inventory/server-context.ts";
 import { closedAt, exceptionHint, exceptionsBy } from "./exception-hints.ts";
-import { EXCEPTION, exceptionSubject, restrictionsOf } from "./restrictions.ts";
+import { EXCEPTION, exceptionSubject, restrictedDevices, restrictionsOf } from "./restrictions.ts";
 import {
   type Schedule,
   type Slot,
@@ -22,6 +22,8 @@ import {
   isStatedWindow,
   neverOpen,
   planSchedule,
+  separateSlots,
+  slotOf,
   writtenDevices,
 } from "./schedule.ts";
 import { calendarNames, calendarsOf, endOf, freezeOf, noWindow, slotText } from "./schedule-text.ts";
@@ -59,15 +61,32 @@ export async function calendarFacts(
   }
   const now = Date.now();
   const batches = await presentSchedule(store, view, now);
-  const slots = batches.flatMap((batch) => batch.map((slot) => slotView(slot, now, timeZone)).sort(byStart));
   const hint = emergencyHint(view, closedCalendars(view, batches.flat(), now));
   const grantors = exceptionsBy(closedAt(dueRestrictions(batches.flat(), now), now));
   return {
-    ...(slots.some(({ calendars }) => calendars.length > 0) && { schedule: slots.slice(0, SHOWN_SLOTS) }),
+    ...shownSchedule(batches, now, timeZone),
     ...(exceptions.length > 0 && { exceptions }),
     ...(hint !== undefined && { exceptionHint: hint }),
     ...(grantors !== undefined && { exceptionsBy: grantors }),
   };
+}
+
+/** For a plan that is not opened yet. `written` has the ids of its devices with operations. */
+export async function draftSchedule(
+  { store, timeZone }: ZoneContext,
+  { plan, policy }: Pick<PlanView["plan"], "plan" | "policy">,
+  written: readonly string[],
+): Promise<Pick<PlanDetail, "schedule">> {
+  const now = Date.now();
+  const within = { from: now, until: LATEST_TIME };
+  const devices = await restrictedDevices(store, plan, written);
+  const slots = policy === "all-or-nothing" ? [slotOf(devices, within)] : separateSlots(devices, within);
+  return shownSchedule([slots], now, timeZone);
+}
+
+function shownSchedule(batches: Schedule, now: number, teamZone: string): Pick<PlanDetail, "schedule"> {
+  const slots = batches.flatMap((batch) => batch.map((slot) => slotView(slot, now, teamZone)).sort(byStart));
+  return slots.some(({ calendars }) => calendars.length > 0) ? { schedule: slots.slice(0, SHOWN_SLOTS) } : {};
 }
 
 /** For the reply to an approval that leaves the plan waiting. */

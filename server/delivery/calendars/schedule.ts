@@ -98,7 +98,7 @@ export function separateSlots(devices: readonly RestrictedDevice[], within: Span
   return groups.map((group) => slotOf(group, within));
 }
 
-function slotOf(devices: readonly RestrictedDevice[], within: Span): Slot {
+export function slotOf(devices: readonly RestrictedDevice[], within: Span): Slot {
   return { devices, within, span: nextOpenSpan(restrictionsOf(devices), within) };
 }
 

@@ -13,6 +13,7 @@ import { notFound } from "../../base/request-error.ts";
 import { readHeader, sectionFacts } from "../../base/stored/plan-document.ts";
 import { revisionBody } from "../../base/stored/stored-plan.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
+import { draftSchedule } from "../calendars/schedule-views.ts";
 import { staleHoldWarnings } from "../plans/holds/stale-warnings.ts";
 import { notChecked, previewBlockers } from "../plans/known-blockers.ts";
 import { transportRemarks } from "../plans/plan-detail.ts";
@@ -32,10 +33,16 @@ export async function previewReview(
     section,
   }));
   const written = sections.filter(({ operations }) => operations > 0);
+  const plan = { plan: planOfSubmission(submission) ?? submission, policy: header.policy };
   const blockedBy = await previewBlockers(context, { sections, body }).catch(notChecked);
   const weakTransports = await transportRemarks(store, written);
   return {
     ...(await headerReviewPage(context, { digest: draft }, query)),
+    ...(await draftSchedule(
+      context,
+      plan,
+      written.map(({ device }) => device),
+    )),
     blockedBy,
     weakTransports,
     cautions: [

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { parseConfig } from "../../../simulator/shell/config-lines.ts";
 import { ShellSimulator } from "../../../simulator/shell/shell-simulator.ts";
+import { FREEZE, calendarText } from "../../support/calendar-site.ts";
 import { commandLine } from "../../support/cli/lab.ts";
 import { launchChromium, missingChromium, openPage } from "../../support/console/browser.ts";
 import { pageProblems } from "../../support/console/page-check.ts";
@@ -200,6 +201,15 @@ describePeer("proposing a change", missingChromium, () => {
     await button("Discard draft").click();
     await expect.poll(lines).toEqual([""]);
     expect(await storage()).not.toContain("vlan 30");
+  });
+
+  test("a check shows when a calendar lets the change run", async () => {
+    await apply(await site.put(calendarText("sw2", { freezes: FREEZE.freezes })));
+    await page.goto("propose?devices=sw2");
+    await paste("vlan 60");
+    await button("Check").click();
+    await expectText(card("Changes"), /sw2: from .*2090.*\(calendar sw2; freeze: audit\)/u);
+    await submit();
   });
 
   // Last: the first user ends the unverified names that the other tests use.
