@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { withFolderLock } from "./folder-lock.mjs";
 import { sourceFolders } from "./layers.mjs";
+import { NEEDED_PYTHON, pythonProblem } from "./python.mjs";
 import { run } from "./run.mjs";
 
 /** The root of the clone. */
@@ -186,18 +187,9 @@ async function installPythonPackages(parts) {
   const installed = existsSync(stamp) ? readFileSync(stamp, "utf8").split("\n") : [];
   const missing = packages.filter((name) => !installed.includes(name));
   if (missing.length === 0) return;
-  const python = process.env.PYTHON || "python3";
-  if (!existsSync(join(venv, "bin", "python"))) {
-    await step(`creating a Python virtual environment (${python} -m venv .venv)`, async () => {
-      const { code, text } = await run(python, ["-m", "venv", venv], { output: "keep", cwd: root });
-      if (code === 0) return;
-      rmSync(venv, { recursive: true, force: true });
-      throw new SetupError(
-        `${tail(text)}\n\nPython 3.15 with its venv and pip modules is needed for ${missing.join(", ")}.\n` +
-          "- Debian and Ubuntu: apt-get install python3-venv. Another Python: set PYTHON to its path.",
-      );
-    });
-  }
+  if (existsSync(join(venv, "bin", "python")))
+    await requirePython(join(venv, "bin", "python"), "Delete .venv, then run this again.");
+  else await createVenv(process.env.PYTHON || "python3");
   await step(`installing ${missing.join(", ")} into .venv (pip)`, async () => {
     const args = ["-m", "pip", "install", "--quiet", "--disable-pip-version-check", ...missing];
     const { code, text } = await run(join(venv, "bin", "python"), args, { output: "keep", cwd: root });
@@ -205,6 +197,25 @@ async function installPythonPackages(parts) {
     throw new SetupError(
       `${tail(text)}\n\npip could not install ${missing.join(", ")}.\n` +
         "- No network, or a mirror is needed: set PIP_INDEX_URL (or pip's own configuration), then run this again.",
+    );
+  });
+}
+
+async function requirePython(program, advice) {
+  const problem = await pythonProblem(program);
+  if (problem !== undefined)
+    throw new SetupError(`Python ${NEEDED_PYTHON} or newer is needed, but ${problem}\n- ${advice}`);
+}
+
+async function createVenv(python) {
+  await requirePython(python, "Install it with pyenv, uv or from python.org, and set PYTHON to its path.");
+  await step(`creating a Python virtual environment (${python} -m venv .venv)`, async () => {
+    const { code, text } = await run(python, ["-m", "venv", venv], { output: "keep", cwd: root });
+    if (code === 0) return;
+    rmSync(venv, { recursive: true, force: true });
+    throw new SetupError(
+      `${tail(text)}\n\n${python} could not create a virtual environment. It needs its venv and pip modules.\n` +
+        `- If Debian or Ubuntu supplied it, install the package for its version, such as python${NEEDED_PYTHON}-venv.`,
     );
   });
 }
