@@ -93,10 +93,7 @@ export const sectionService = z.strictObject({
 export const sectionFilter = z.strictObject({
   subject: described(text, "Its kind and name."),
   usedBy: described(texts, "The interfaces, peers and other lines at which the findings apply."),
-  verdict: described(
-    z.enum(["same", "changed", "unknown"]),
-    "A new or deleted filter without a lasting user counts as same.",
-  ),
+  verdict: described(z.enum(["same", "changed", "unknown"]), "A filter that nothing uses may count as same."),
   findings: described(texts, "What it newly permits, denies or modifies, each with an example."),
   mayOpen: optional(marker, "It permits something new, or may. The device then has the class opens-filter."),
 });

@@ -81,7 +81,7 @@ export interface FilterChange extends Difference {
   readonly paths: readonly InstancePath[];
   /** The changes at its users say all that follows from it, so a plan leaves it out. */
   readonly isCovered?: boolean | undefined;
-  /** It is created or deleted, and nothing uses it both before and after. */
+  /** Nothing uses it both before and after. An edited access list never counts, because a server may name it. */
   readonly isIdle?: boolean | undefined;
 }
 

@@ -2,6 +2,7 @@
 import type { InstancePath } from "../../model/path.ts";
 import type { DataTree } from "../../model/tree.ts";
 import type { SectionEffect } from "../documents/plan-document.ts";
+import type { FilterChanges } from "../filters/filter-change.ts";
 import type { ManagementAccess } from "../management-path.ts";
 import { type Operation, operationPath, pathsOf } from "../operation.ts";
 import type { Dependency } from "../order/dependencies.ts";
@@ -15,6 +16,7 @@ export interface ChangeEffect extends Omit<SectionEffect, "operations"> {
 /** A change as the device's model family and references explain it. */
 export interface ChangeMeaning {
   readonly effects: readonly ChangeEffect[];
+  readonly filters: FilterChanges;
   /** The note on the operations whose effects are not computed. */
   readonly uncomputed: (operations: readonly Operation[]) => readonly SectionEffect[];
   readonly dependencies: () => readonly Dependency[];

@@ -55,7 +55,8 @@ function ownChange(
     event: sides.before ? (sides.after ? undefined : "deleted") : "created",
     paths: changed,
     isCovered: !hasOtherUses && (isInReadAcls || changed.some((path) => reached.has(path))),
-    isIdle: sides.before === undefined || (sides.after === undefined && !hasOtherUses),
+    isIdle:
+      sides.before === undefined || (!hasOtherUses && (sides.after === undefined || naming.length + uses.length === 0)),
   };
 }
 

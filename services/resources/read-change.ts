@@ -56,6 +56,7 @@ export function changeReader(
     const gaps = guarded && sequence !== undefined ? rewriteGaps(filters) : [];
     return {
       effects: [...ofObjects, ...filterEffects(filters), ...gaps],
+      filters,
       uncomputed,
       dependencies: () => (guarded ? objectDependencies(guarded) : []),
       managementPaths: (access, paths, isTouched) =>

@@ -57,7 +57,7 @@ test("the pull request's comment shows the findings unfolded", async () => {
   const { plan } = await cli.plan("load sw1 @", OPEN);
   const markdown = await cli.ok(`plan show ${plan} --as markdown`);
   expect(markdown).toMatch(/^- sw1: access list GUEST.*\n {2}- now permits tcp\/22/mu);
-  expect(markdown).toContain("opens-filter");
+  expect(markdown).toContain("opens filter");
 });
 
 test("a narrower list is disruptive, but does not open", async () => {

@@ -30,7 +30,7 @@ import { PROTOCOL_NAMES, wholeListLines } from "../plans/request-text.ts";
 import type { Session } from "../session.ts";
 import { type CliRun, addCommand, argument, choice, option, repeated } from "../command.ts";
 import { TOLERANT_READ, fitting, formatOfFile, readSaved } from "./data-file.ts";
-import { type FilterReport, filterReport, remarkEffects } from "./compared-effects.ts";
+import type { ComparedChange, ComparedEffects, FilterReport } from "./compared-effects.ts";
 import { reportWarnings } from "./findings.ts";
 import { secretConcealer } from "./marked-secrets.ts";
 import {
@@ -105,15 +105,19 @@ export function addCompare(program: Command, cli: CliRun): void {
         isSent: options.as === "cli",
       });
       const { observed, expected, clear, shown, scopeErrors } = compareFiles(desired, read, profile, options);
-      const effects = options.effects === true ? await filterReport(profile, observed, expected) : undefined;
-      if (options.as === "ops") printOperations(session, shown, effects);
-      else if (scopeErrors.length > 0) {
+      if (options.as !== "ops" && scopeErrors.length > 0) {
         throw new CliError({
           code: "refused",
           message: "the request would delete unmanaged nodes",
           diagnostics: scopeErrors,
         });
-      } else
+      }
+      const change = { observed, expected, operations: shown.operations.length === 0 ? [] : clear.operations };
+      const { warnings, report: effects } = await effectsOf(profile, change, options.effects === true);
+      for (const finding of shown.findings) session.warn(findingNote(finding, (path) => path).text);
+      for (const warning of warnings) session.warn(warning);
+      if (options.as === "ops") printOperations(session, shown, effects);
+      else
         printRequests(session, { ...shown, effects }, options.as, {
           observed,
           operations: sendable(clear, shown),
@@ -124,12 +128,19 @@ export function addCompare(program: Command, cli: CliRun): void {
         });
       const differs = shown.operations.length > 0 || shown.findings.some(isUndecided);
       if (!differs) session.remark(`no difference${isAllKnown(shown) ? "" : UNKNOWN}`);
-      for (const finding of shown.findings) session.remark(findingNote(finding, (path) => path).text);
-      if (shown.operations.length > 0)
-        await remarkEffects(session, profile, { observed, expected, operations: clear.operations }, effects);
       return differs ? ExitCode.drift : ExitCode.ok;
     },
   });
+}
+
+async function effectsOf(
+  profile: DeviceProfile | undefined,
+  change: ComparedChange,
+  hasReport: boolean,
+): Promise<ComparedEffects> {
+  if (change.operations.length === 0 && !hasReport) return { warnings: [] };
+  const { comparedEffects } = await import("./compared-effects.ts");
+  return comparedEffects(profile, change, hasReport);
 }
 
 async function readConfiguration(

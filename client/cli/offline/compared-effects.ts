@@ -1,9 +1,17 @@
-/** What `tenure compare` says about the effects of a difference. The code that computes them is loaded only for that. */
+/** What `tenure compare` says about the effects of a difference. It is loaded only if there is one. */
 import type { DataTree } from "../../../model/tree.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
+import { withoutHarmless } from "../../../plan/documents/plan-document.ts";
 import type { FilterChange, RoutingChange } from "../../../plan/filters/filter-change.ts";
+import { findingTexts, headingText, subjectText } from "../../../plan/filters/filter-text.ts";
 import type { Operation } from "../../../plan/operation.ts";
-import type { Session } from "../session.ts";
+import { changeReader } from "../../../services/resources/read-change.ts";
+
+export interface ComparedEffects {
+  readonly warnings: readonly string[];
+  /** Only with `--effects`. */
+  readonly report?: FilterReport | undefined;
+}
 
 export interface FilterReport {
   /** For `--json`. */
@@ -11,35 +19,31 @@ export interface FilterReport {
   readonly lines: readonly string[];
 }
 
-export async function filterReport(
-  profile: DeviceProfile | undefined,
-  before: DataTree,
-  after: DataTree,
-): Promise<FilterReport> {
-  const { filterChanges } = await import("../../../services/filters/filter-changes.ts");
-  const { findingTexts, headingText, subjectText } = await import("../../../plan/filters/filter-text.ts");
-  const { filters, routing } = filterChanges(profile, before, after);
-  const lines = [...filters, ...routing].flatMap((change) => [
-    headingText(subjectText(change), change.usedBy, Infinity),
-    ...findingTexts(change).map((finding) => `  ${finding}`),
-  ]);
-  return { members: { filters: filters.map(changeJson), routing: routing.map(changeJson) }, lines };
+export interface ComparedChange {
+  readonly observed: DataTree;
+  readonly expected: DataTree;
+  readonly operations: readonly Operation[];
 }
 
-/** With a `report`, the filters are told already, and the lines that it says nothing about are named. */
-export async function remarkEffects(
-  session: Session,
+/** A report has the filters in full, so the warnings leave them out, and name what the report says nothing about. */
+export function comparedEffects(
   profile: DeviceProfile | undefined,
-  change: { readonly observed: DataTree; readonly expected: DataTree; readonly operations: readonly Operation[] },
-  report: FilterReport | undefined,
-): Promise<void> {
-  const { changeReader } = await import("../../../services/resources/read-change.ts");
-  const { effects, uncomputed } = changeReader(profile)(change.observed, change.expected);
-  const warnings = effects.filter(
-    ({ filter }) => filter === undefined || (report === undefined && filter.verdict !== "same"),
-  );
-  for (const { message } of warnings) session.remark(`warning: ${message}`);
-  if (report !== undefined) for (const { message } of uncomputed(change.operations)) session.remark(message);
+  change: ComparedChange,
+  hasReport: boolean,
+): ComparedEffects {
+  const { effects, filters, uncomputed } = changeReader(profile)(change.observed, change.expected);
+  const warning = ({ message }: { readonly message: string }): string => `warning: ${message}`;
+  if (!hasReport) return { warnings: withoutHarmless(effects).map(warning) };
+  const others = effects.filter(({ filter }) => filter === undefined);
+  const notes = uncomputed(change.operations).map(({ message }) => message);
+  const members = { filters: filters.filters.map(changeJson), routing: filters.routing.map(changeJson) };
+  const lines = [...filters.filters, ...filters.routing].flatMap(changeLines);
+  return { warnings: [...others.map(warning), ...notes], report: { members, lines } };
+}
+
+function changeLines(change: FilterChange): readonly string[] {
+  const findings = findingTexts(change).map((finding) => `  ${finding}`);
+  return [headingText(subjectText(change), change.usedBy, Infinity), ...findings];
 }
 
 function changeJson(change: FilterChange | RoutingChange): object {

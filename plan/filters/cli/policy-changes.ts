@@ -87,15 +87,16 @@ class PolicyChange {
       const families = own.flatMap(({ user }) => user.versions ?? versionOfFamily(user.session?.family ?? "") ?? []);
       const diagramOn = (side: Side): Diagram => this.#policies[side].filters.diagramOf(filter);
       const exists = onSides((side) => this.#policies[side].filters.has(filter.id));
+      const usedBy = [...new Set(this.#policies.after.filters.usersOf(filter.id).map(userText))];
       return {
         ...compareRoutes(this.#conditions, this.#versionsOf(filter, families), diagramOn),
         kind: filter.source.kind,
         name: filter.name,
-        usedBy: [...new Set(this.#policies.after.filters.usersOf(filter.id).map(userText))],
+        usedBy,
         event: exists.before ? (exists.after ? undefined : "deleted") : "created",
         paths,
         isCovered: own.length > 0,
-        isIdle: own.length === 0 && exists.before !== exists.after,
+        isIdle: own.length === 0 && (usedBy.length === 0 || exists.before !== exists.after),
       };
     });
     const routing = routingChanges(

@@ -53,7 +53,7 @@ export function describePrefixes(diagrams: Diagrams, set: Diagram, version: IpVe
   const example =
     [...EXAMPLES[version], exampleOf(hull)].find((each) => afterBits(set, prefixBits(each)) === PASS) ??
     exampleOf(first);
-  const exceptions = except.length === 0 ? "" : ` outside ${namesText(except.map(ruleText), MAX_EXCEPTIONS)}`;
+  const exceptions = except.length === 0 ? "" : ` other than ${namesText(except.map(ruleText), MAX_EXCEPTIONS)}`;
   return [{ text: ruleText(hull) + exceptions, example }];
 }
 

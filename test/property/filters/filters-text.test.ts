@@ -27,7 +27,7 @@ function matches(rule: string, bits: string): boolean {
 }
 
 function inText(text: string, bits: string): boolean {
-  const [included, excluded] = text.split(" outside ");
+  const [included, excluded] = text.split(" other than ");
   return matches(included, bits) && !(excluded?.split(", ") ?? []).some((rule) => matches(rule, bits));
 }
 

@@ -64,34 +64,39 @@ export function effectSuite(set: ModuleSet & { readonly family: FamilyName }): v
     ...(set.family === "srlinux" ? [] : allVlans),
     [routed(), routed({ enabled: false }), `${p1} is shut down`],
     [routed(), routed({ ipv4: ["192.0.2.3/24"] }), `${p1} loses address 192.0.2.2/24`],
-    [peer(edge), peer({}), "peer 192.0.2.1 now accepts all routes"],
-    [peer({}), peer(edge), "peer 192.0.2.1 now uses import policy edge"],
+    [peer(edge), peer({}), "peer 192.0.2.1 now accepts all routes", "now accepts any IPv4 route other than 10.0.0.0/8"],
+    [
+      peer({}),
+      peer(edge),
+      "peer 192.0.2.1 now uses import policy edge",
+      "no longer accepts any IPv4 route other than 10.0.0.0/8",
+    ],
     [peer(edge), peer({ ...edge, enabled: false }), "peer 192.0.2.1 is shut down"],
     [peer({ addressFamilies: ["ipv4", "ipv6"] }), peer({}), "peer 192.0.2.1 no longer exchanges IPv6 routes"],
     [
       peer(edge),
       peer(edge, [{ name: "10", action: "accept" }]),
-      "routing policy edge, which is in use, changes",
+      "now accepts any IPv4 route other than 10.0.0.0/8",
       "peer 192.0.2.1 now accepts all routes",
     ],
-    [
-      peer(edge),
-      peer(edge, []),
-      "routing policy edge, which is in use, changes",
-      "peer 192.0.2.1 no longer accepts any routes",
-    ],
+    [peer(edge), peer(edge, []), "no longer accepts 10.0.0.0/8", "peer 192.0.2.1 no longer accepts any routes"],
     [
       peer(edge),
       peer(edge, some, { prefix: "0.0.0.0/0", le: 32 }),
-      "prefix list own, which is in use, changes",
+      "now accepts any IPv4 route other than 10.0.0.0/8",
       "peer 192.0.2.1 now accepts all routes",
     ],
     [peer(edge), peer(edge).slice(0, -1), "peer 192.0.2.1 is removed"],
-    [peer({}, preferAll), peer(edge, preferAll), "peer 192.0.2.1 now uses import policy edge"],
+    [
+      peer({}, preferAll),
+      peer(edge, preferAll),
+      "peer 192.0.2.1 now uses import policy edge",
+      'now applies "set local preference 200" to any IPv4 route',
+    ],
     [peer({ multihop: 3 }), peer({}), "peer 192.0.2.1 loses multihop TTL 3"],
-    [acl([p1]), acl([]), `ACL guard no longer filters incoming traffic on ${p1}`],
-    [acl([]), acl([p1]), `ACL guard now filters incoming traffic on ${p1}`],
-    [acl([p1]), acl([p1], "10.1.0.0/16"), "ACL guard, which is in use, changes"],
+    [acl([p1]), acl([]), "now permits any traffic from outside 10.0.0.0/8"],
+    [acl([]), acl([p1]), "no longer permits any traffic from outside 10.0.0.0/8"],
+    [acl([p1]), acl([p1], "10.1.0.0/16"), "no longer permits any traffic from 10.0.0.0/8 except 10.1.0.0/16"],
     [route("10.0.0.0/8", "192.0.2.1"), routed(), "static route 10.0.0.0/8 is removed"],
     [
       route("10.0.0.0/8", "192.0.2.1"),
@@ -131,7 +136,9 @@ export function effectSuite(set: ModuleSet & { readonly family: FamilyName }): v
     "%s",
     async (_, before, after, said) => {
       const { effects } = await change(before, after);
-      const messages = effects.map(({ message }) => message.replace(/ in place of .*/u, ""));
+      const messages = effects
+        .flatMap(({ message, filter }) => filter?.findings ?? message)
+        .map((message) => message.replace(/ in place of .*|, for example .*/u, ""));
       expect(messages).toEqual(expect.arrayContaining(said));
       expect(messages.filter((each) => !said.includes(each) && !HELPER_REMOVED.test(each))).toEqual([]);
       expect(effects.filter(({ operations }) => operations.length === 0)).toEqual([]);
@@ -142,7 +149,6 @@ export function effectSuite(set: ModuleSet & { readonly family: FamilyName }): v
     ["a VLAN on a trunk", trunk({ vlans: [10] }), trunk({ vlans: [10, 30] })],
     ["a description", peer(edge), peer({ ...edge, description: "transit" })],
     ["an unused policy", peer({}), peer({}, [])],
-    ["an unattached ACL", acl([]), acl([], "10.1.0.0/16")],
     ["a route", routed(), route("10.0.0.0/8", "192.0.2.1")],
     ["a LAG member", members(p1), members(p1, p2)],
   ])("no effect: %s", async (_, before, after) => {
@@ -190,12 +196,28 @@ export function effectSuite(set: ModuleSet & { readonly family: FamilyName }): v
     ]);
   });
 
-  test("an attachment lists only its own operations", async () => {
-    const { effects } = await change(routed(), acl([p1, p2]));
-    const [one = [], other = []] = effects.map(({ operations }) => operations);
-    expect(effects).toHaveLength(2);
-    expect([one.length, other.length]).not.toContain(0);
-    expect(one.filter((path) => path.includes(`'${p2}`) || path.includes("'10'"))).toEqual([]);
+  test("equal attachments are one effect, which lists only their own operations", async () => {
+    const { effects } = await change(acl([p1]), acl([p1, p2]));
+    expect(effects.map(({ filter }) => filter.usedBy)).toEqual([[`interface ${p2} in`]]);
+    expect(effects[0].operations).not.toEqual([]);
+    expect(effects[0].operations.filter((path) => path.includes(`'${p1}`) || path.includes("'10'"))).toEqual([]);
+    expect((await change(routed(), acl([p1, p2]))).effects).toHaveLength(1);
+  });
+
+  test("an ACL without a use is compared, but is not disruptive", async () => {
+    const { effects } = await change(acl([], "10.1.0.0/16"), acl([]));
+    expect(effects).toMatchObject([{ operations: [], filter: { usedBy: [], verdict: "changed", mayOpen: true } }]);
+  });
+
+  test("a reordering that changes nothing is not disruptive", async () => {
+    const entries = [22, 80].map((destinationPort) => ({ action: "permit", protocol: "tcp", destinationPort }));
+    const attach = [{ interface: p1, direction: "in" }];
+    const [before, after] = [entries, entries.toReversed()].map(
+      (each): Specs => [...routed(), ["ACL", { name: "guard", entries: each, attach }]],
+    );
+    const { operations, effects } = await change(before, after);
+    expect(operations).not.toEqual([]);
+    expect(effects).toEqual([]);
   });
 
   test("a sequence number is no use of a numbered ACL", async () => {

@@ -3,6 +3,7 @@ import type { Schema } from "../../../model/schema.ts";
 import type { DataTree } from "../../../model/tree.ts";
 import { applyOperations } from "../../../plan/compare/apply-operations.ts";
 import { compare } from "../../../plan/compare/compare.ts";
+import { withoutHarmless } from "../../../plan/documents/plan-document.ts";
 import { classifyOperations } from "../../../plan/impact.ts";
 import type { ManagementAccess } from "../../../plan/management-path.ts";
 import { operationPath } from "../../../plan/operation.ts";
@@ -37,7 +38,7 @@ export function changeOf(
   expect(messagesOf(changeReader(undefined)(stored, applyOperations(stored, operations)))).toEqual(messagesOf(whole));
   return {
     operations: operations.map(operationPath),
-    effects: sectionEffects(meaning, operations),
+    effects: withoutHarmless(sectionEffects(meaning, operations)),
     management: classifyOperations(operations, { ...noImpactRules, managementPaths })
       .filter(({ impact }) => impact === "management-path")
       .map(operationPath),

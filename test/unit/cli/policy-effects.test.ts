@@ -44,8 +44,9 @@ const refreshes = (lines) => lines.flatMap((line) => /^do clear bgp (.*)/u.exec(
 const warnings = (before, after) => effectMessages(frr.profile, frr.read(before), frr.read(after));
 
 test("a changed list names its users through maps, calls and groups", () => {
-  expect(planned(MORE_NETS).affected).toEqual([
-    'The change to ip prefix-list NETS affects "redistribute static route-map INNER" in router bgp 64500, address-family ipv4 unicast, peer 10.0.0.1 of router bgp 64500 (ipv4 unicast out), peer 10.9.0.0/16 of router bgp 64500 (ipv4 unicast out)',
+  expect(warnings(CONFIG, MORE_NETS).map((message) => message.replace(/: .*/u, ""))).toEqual([
+    "route-map OUTER, used by peer 10.0.0.1 (ipv4 out), peer 10.9.0.0/16 (ipv4 out)",
+    'route-map INNER, used by "redistribute static route-map INNER" in router bgp 64500, address-family ipv4 unicast',
   ]);
 });
 
@@ -78,22 +79,23 @@ test("a profile without a refresh command says that one is needed", () => {
 });
 
 test("a reference to a missing map is reported only when it is new", () => {
+  const opened = expect.stringContaining("now advertises any IPv4 route other than 10.1.0.0/16");
   const typo = CONFIG.replace("call INNER", "call TYPO");
   expect(warnings(CONFIG, typo)).toEqual([
-    "routing policy OUTER, which is in use, changes",
     'route-map TYPO does not exist, but is used by "call TYPO" in route-map OUTER permit 10',
+    opened,
   ]);
   expect(warnings(typo, `${typo}ip route 10.0.0.0/8 Null0`)).toEqual([]);
-  expect(warnings(CONFIG, `${typo}route-map TYPO permit 10`)).toEqual([
-    "routing policy OUTER, which is in use, changes",
-  ]);
+  expect(warnings(CONFIG, `${typo}route-map TYPO permit 10`)).toEqual([opened]);
 });
 
 test.each(["route-map OWN", "ip prefix-list NETS", "ipv6 prefix-list NETS"])(
-  "removing %s while it is in use gives one warning",
+  "removing %s while it is in use gives one warning, beside the lost routes",
   (name) => {
     const goal = CONFIG.replace(new RegExp(`^${name} .*\n`, "mu"), "");
-    expect(warnings(CONFIG, goal)).toEqual([expect.stringContaining(`${name} is removed, but is still used by "`)]);
+    const [removal, ...others] = warnings(CONFIG, goal);
+    expect(removal).toContain(`${name} is removed, but is still used by "`);
+    expect(others.filter((each) => !each.includes(": no longer "))).toEqual([]);
   },
 );
 

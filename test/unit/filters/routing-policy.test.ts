@@ -60,7 +60,7 @@ router bgp 64500
     expect(mayOpen).toBe(false);
     expect(modifies).toEqual([
       {
-        text: "any IPv4 route outside 10.0.0.0/8 le 32, 172.16.0.0/12 le 32 with community 64500:80",
+        text: "any IPv4 route other than 10.0.0.0/8 le 32, 172.16.0.0/12 le 32 with community 64500:80",
         example: { prefix: "192.0.2.0/24", communities: ["64500:80"] },
         before: ["set local-preference 80"],
         after: ["set local-preference 90"],

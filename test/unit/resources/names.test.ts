@@ -9,7 +9,7 @@ import { pathWords } from "../../../plan/review/path-words.ts";
 import { changeTarget } from "../../../plan/target.ts";
 import { indexNames } from "../../../resources/references/name-index.ts";
 import { familyFor } from "../../../services/resources/device-family.ts";
-import { effectMessages } from "../../../services/resources/read-change.ts";
+import { changeReader, effectMessages } from "../../../services/resources/read-change.ts";
 import { cliModel } from "../../support/cli/dialects.ts";
 import { jsonTree } from "../../support/json-tree.ts";
 import { openedEntries, packed } from "../../support/packed-trees.ts";
@@ -244,7 +244,8 @@ describe("a tenant", () => {
 describe("on a CLI device", () => {
   const warnings = async (profileName: string, deleted: string, kept: string): Promise<readonly string[]> => {
     const { profile, read } = await cliModel(profileName);
-    return effectMessages(profile, read(`${deleted}\n${kept}`), read(kept));
+    const { effects } = changeReader(profile)(read(`${deleted}\n${kept}`), read(kept));
+    return effects.flatMap(({ message, filter }) => (filter === undefined ? message : []));
   };
   const LIST = "ip access-list standard PEERS\n 10 permit 192.0.2.1";
 

@@ -46,9 +46,8 @@ export function referenceLaws(set: FamilyCase): void {
   async function without(lab: ResourceLab, path: string, profile: DeviceProfile = GENERIC) {
     const [before, owners] = [lab.tree(), servicesAfter(lab.desired, { putLinks: [], removeLinks: [] })];
     const after = changeTarget(before, { put: [], remove: [path] });
-    const messages = changeReader(profile, owners && ownerLookup(owners))(before, after).effects.map(
-      ({ message }) => message,
-    );
+    const { effects } = changeReader(profile, owners && ownerLookup(owners))(before, after);
+    const messages = effects.flatMap(({ message, filter }) => (filter === undefined ? message : []));
     const { softReferences } = profile.quirks;
     // Without links, so that only references lead to a user.
     const device = {

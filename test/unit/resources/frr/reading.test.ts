@@ -62,11 +62,30 @@ test.for([
 test.for([
   [/^.*neighbor 192\.0\.2\.2 .*\n/gmu, "", ["peer 192.0.2.2 is removed"]],
   [" neighbor CORE bfd\n", "$& neighbor CORE shutdown\n", ["peer 10.0.0.2 is shut down"]],
-  ["  neighbor 192.0.2.2 route-map OUT out\n", "", ["peer 192.0.2.2 no longer advertises any routes"]],
+  [
+    "  neighbor 192.0.2.2 route-map OUT out\n",
+    "",
+    ["peer 192.0.2.2 no longer advertises any routes", expect.stringMatching(/^route-map OUT \(detached\)/u)],
+  ],
   ["ip route 10.9.0.0/16 Null0\n", "", ["static route 10.9.0.0/16 is removed"]],
   [" neighbor swp1 description spine", " neighbor swp1 shutdown", ["dynamic peer swp1 changes"]],
-  [/^ip prefix-list CUST .*\n/gmu, "", [expect.stringMatching(/^ip prefix-list CUST is removed, but is still used/u)]],
-  [/^route-map OUT [^]*?100\n/mu, "", [expect.stringMatching(/^route-map OUT is removed, but is still used/u)]],
+  [
+    /^ip prefix-list CUST .*\n/gmu,
+    "",
+    [
+      expect.stringMatching(/^ip prefix-list CUST is removed, but is still used/u),
+      expect.stringContaining("no longer accepts 10.0.0.0/8 ge 16"),
+    ],
+  ],
+  [
+    /^route-map OUT [^]*?100\n/mu,
+    "",
+    [
+      expect.stringMatching(/^route-map OUT is removed, but is still used/u),
+      expect.stringContaining("no longer advertises any IPv4 route"),
+      expect.stringMatching(/"redistribute connected .*no longer permits any IPv4 route/u),
+    ],
+  ],
   ["description spine", "description other", []],
 ])("the effects of replacing %s", async ([from, to, effects]) => {
   const { model } = await frrLab();
