@@ -33,7 +33,8 @@ const GUARD = /^(?:snmp-server|ntp|ip ssh|ip http|login|netconf|restconf|usernam
 /** Any word may be a name, but a number is one only after these. */
 const BEFORE_NUMBER =
   /(?:list|address|access|acl|access-\w+|filter|boundary|R[OW]|peer|serve|-only|source|group-\w+)$/u;
-const NO_USE = /^(?:description|remark|banner|!)|\bdescription /u;
+const BEFORE_OTHER_NAME = /^(?:vrf|forwarding|definition|instance|hostname|class|input|output)$/u;
+const NO_USE = /^(?:description|remark|banner|name |!)|\bdescription /u;
 
 /** The list that a top-level line defines. */
 export function listAt(top: Pick<PlacedLine, "pattern" | "node">): ListName | undefined {
@@ -90,11 +91,9 @@ export class AclConfig {
     const byName = Map.groupBy(lists, ({ name }) => name);
     return this.#lines().flatMap(([line, text]) => {
       const words = shownLine(line).split(" ");
-      const named = words.flatMap((word, at) => {
-        const isName =
-          at > 0 && (!/^\d+$/u.test(word) || BEFORE_NUMBER.test(words[at - 1] ?? "") || isListed(words, at));
-        return isName ? (byName.get(word) ?? []) : [];
-      });
+      const named = words.flatMap((word, at) =>
+        byName.has(word) && mayNameList(words, at) ? (byName.get(word) ?? []) : [],
+      );
       if (named.length === 0 || NO_USE.test(shownLine(line)) || attachmentIn(line, text) !== undefined) return [];
       if (isAboutNamesake(line, words)) return [];
       // A later word may be a community string.
@@ -125,9 +124,11 @@ export function attachmentIn(line: PlacedLine, text: string): ListUse | undefine
   return { version, name, id: `${version} ${label}`, label, line, role: "filter" };
 }
 
-/** `match ip address 1 2`. */
-function isListed(words: readonly string[], at: number): boolean {
-  return words.slice(0, 3).join(" ") === "match ip address" && at > 2;
+function mayNameList(words: readonly string[], at: number): boolean {
+  const previous = words[at - 1];
+  if (previous === undefined || BEFORE_OTHER_NAME.test(previous)) return false;
+  const isListed = words.slice(0, 3).join(" ") === "match ip address";
+  return !/^\d+$/u.test(words[at] ?? "") || isListed || BEFORE_NUMBER.test(previous);
 }
 
 /** A route map or another kind of list may have the same name. */

@@ -185,6 +185,12 @@ test("a narrower list may open if a VLAN map drops what it permits", () => {
   expect(change).toMatchObject({ usedBy: ["vlan access-map M 10"], permits: [], mayOpen: true });
 });
 
+test("a VLAN or VRF with the name of a list is no use of it", () => {
+  const namesakes = "vlan 50\n name WEB\nvrf definition WEB\ninterface Vlan50\n vrf forwarding WEB\n";
+  const { filter } = editor(ios, `${namesakes}ip access-list standard WEB\n permit 10.0.0.1\n`);
+  expect(filter("10.0.0.1", "10.0.0.2")[0]).toBe("access list WEB, no use found");
+});
+
 test("the control plane of EOS has a list even without an attachment", () => {
   const config = "ip access-list CP\n   10 permit tcp any any eq ssh\nsystem control-plane\n   ip access-group CP in\n";
   const { filter } = editor(eos, config);
