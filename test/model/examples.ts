@@ -141,6 +141,12 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     { kind: "negate", servers: ["102"], ...APPROVED },
     { kind: "negate", servers: ["102", "101"], ...APPROVED },
   ],
+  "a plan says whether it opens or closes an access list, by the entries that the device has": [
+    { kind: "edit", place: "cli acl.20", value: "1", ...APPROVED },
+    { kind: "edit", place: "cli acl.10", value: "2", ...APPROVED },
+    { kind: "out-of-band", place: "cli acl.20", value: undefined, isChecked: false },
+    { kind: "edit", place: "cli acl.10", value: undefined, ...APPROVED },
+  ],
   "a state check undoes the loss of a prefix, but not its move, an excepted loss or the revert of a gain": [
     put("file", "s5", leaf("a", "2"), { ...WHOLE, check: "state" }),
     put("file", "s5", leaf("b", "3"), { ...WHOLE, check: "state" }),

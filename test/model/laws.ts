@@ -3,6 +3,7 @@ import type { PlanDetail } from "../../contract/api/plans/views.ts";
 import type { ServiceView } from "../../contract/api/services/views.ts";
 import type { PlanHeader, PlanSection } from "../../plan/documents/plan-document.ts";
 import { type DeviceEvidence, violations } from "../faults/invariants.ts";
+import { type FilterEffect, filterEffect } from "./access-list.ts";
 import type { Network } from "./network.ts";
 import { type Plan, type Prediction, isOwnershipOnly } from "./plan.ts";
 import { contentFor, pathOf, placesOf, requirementOf } from "./notation.ts";
@@ -51,6 +52,21 @@ function* newerPutFaults(
   }
 }
 
+const FILTER_EFFECTS: Readonly<Record<FilterEffect, object>> = {
+  opens: { verdict: "changed", mayOpen: true },
+  "only closes": { verdict: "changed" },
+  "has no effect": { verdict: "same" },
+};
+
+/** The plan compares the access list that the device has with the one that its operations leave. */
+function* filterFaults({ seen, result }: Plan, sections: readonly PlanSection[]): Iterable<string> {
+  const filters = sections.flatMap(({ effects = [] }) => effects.flatMap(({ filter }) => filter ?? []));
+  const found = filters.map(({ verdict, mayOpen }) => ({ verdict, mayOpen }));
+  const effect = filterEffect(seen, result);
+  if (!same(found, effect === undefined ? [] : [FILTER_EFFECTS[effect]]))
+    yield `access list: the plan says ${JSON.stringify(found)}, but it ${effect ?? "changes no entry"}`;
+}
+
 export function* planFaults(
   network: Network,
   plan: Plan,
@@ -65,6 +81,7 @@ export function* planFaults(
   ];
   yield* newerPutFaults(plan, predicted, documents.header);
   yield* writeFaults(plan, predicted);
+  yield* filterFaults(plan, documents.sections);
   for (const { name, operations } of documents.sections)
     for (const operation of operations) {
       const { causes } = operation;

@@ -1,4 +1,5 @@
 /** The reference model of the whole system: desired state, devices, files and plans. It imports nothing of the product. */
+import { FIRST_ACL } from "./access-list.ts";
 import { AppliedFiles } from "./applied-files.ts";
 import { Holds } from "./holds.ts";
 import { type Ask, type Plan, type Prediction, isOwnershipOnly } from "./plan.ts";
@@ -54,7 +55,7 @@ export class Network implements Inputs {
   /** The services that lost a target by the decommissioning. */
   #lostIt: readonly string[] = [];
   readonly undone = new Map<string, Service | undefined>();
-  running = put(EMPTY, FIRST_PUT, this).next.nodes;
+  running: Table<string> = { ...put(EMPTY, FIRST_PUT, this).next.nodes, ...FIRST_ACL };
   /** The first services were put on devices that had their nodes already. */
   desired = put({ ...EMPTY, nodes: this.running }, FIRST_PUT, this).next;
   readonly revisions = new Map<number, Desired>();

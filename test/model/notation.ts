@@ -1,5 +1,6 @@
 /** Translates the model's nodes to and from paths, XML, CLI lines and the operations of a plan. */
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
+import { aclPlace, isAclEntry, ruleAt, sequenceOf } from "./access-list.ts";
 import { nodeChanges } from "./holds.ts";
 import { entryOn, isEntry, isInList, keyOf, keysOn, orderOn, withNode, withPosition } from "./ordered-list.ts";
 import { CLI } from "./reference.ts";
@@ -23,10 +24,16 @@ export function linesFor(leaf: string, value: string): string {
   return `${blockOf(leaf)}\n ${leaf === VTP_LEAF ? "name" : "description"} ${value}`;
 }
 
-export const entryPath = (entry: Place): string => `${LIST_PATH}/rule[name='${keyOf(entry)}']`;
+const ACL_PATH = "/tenure-cli:ip-access-list[kind='extended'][name='EDGE']";
+
+export function entryPath(entry: Place): string {
+  if (isAclEntry(entry)) return `${ACL_PATH}/entry[seq='${sequenceOf(entry)}']`;
+  return `${LIST_PATH}/rule[name='${keyOf(entry)}']`;
+}
 
 export function pathOf(place: Place): string {
   if (place === VTP_PLACE) return VTP_PATH;
+  if (isAclEntry(place)) return `${entryPath(place)}/rule`;
   if (deviceOf(place) === CLI) return `/tenure-cli:interface[name='${portOf(nodeOf(place))}']/description`;
   if (isEntry(place)) return `${entryPath(place)}/action`;
   return `/lab:link/${nodeOf(place).replace(/=(\d+)/u, "[.='$1']")}`;
@@ -34,6 +41,8 @@ export function pathOf(place: Place): string {
 
 export function placeOf(device: string, path: string): Place {
   if (path === VTP_PATH) return VTP_PLACE;
+  const sequence = /entry\[seq='(\d+)'\]/u.exec(path)?.[1];
+  if (sequence !== undefined) return aclPlace(sequence);
   const key = /rule\[name='(\w)'\]/u.exec(path)?.[1];
   if (key !== undefined) return entryOn(device, key);
   if (path.startsWith(LIST_PATH)) return orderOn(device);
@@ -48,8 +57,9 @@ export function requirementOf(device: string, path: string): Place {
   return path.startsWith(LIST_PATH) && !path.endsWith("/action") ? orderOn(device) : placeOf(device, path);
 }
 
-/** A VLAN's value is its number. */
+/** A VLAN's value is its number, and that of an access list's entry is its rule. */
 export function valueAt(place: Place, value: string | undefined): string | undefined {
+  if (isAclEntry(place)) return value && ruleAt(place, value);
   return value && (place.split("=")[1] ?? value);
 }
 
@@ -65,7 +75,8 @@ export function contentFor(device: string, nodes: Table<string>): string {
 }
 
 export function nodesIn(device: string, xml: string): Table<string> {
-  if (device === CLI) return nodesInLines(xml.replaceAll(/<(description|name)>/gu, "$1 "));
+  if (device === CLI)
+    return nodesInLines(xml.replaceAll(/<(description|name)>/gu, "$1 ").replaceAll(/<\/seq>\s*<rule>/gu, " "));
   let nodes: Table<string> = {};
   for (const [, name, value] of xml.matchAll(/<(\w|vlan)>(\d+)<\/\1>/gu))
     nodes = withNode(nodes, `${device} ${name === "vlan" ? `vlan=${value}` : name}`, value);
@@ -84,7 +95,14 @@ export function cliConfig(nodes: Table<string>): string {
   }
   for (const [place, value] of Object.entries(nodes))
     if (place.startsWith(`${CLI} vlan=`)) lines.push(`ntp server 192.0.2.${value}`);
-  return lines.join("\n");
+  return [...lines, ...aclLines(nodes)].join("\n");
+}
+
+function aclLines(nodes: Table<string>): string[] {
+  const places = Object.keys(nodes).filter(isAclEntry);
+  if (places.length === 0) return [];
+  const entries = places.map((place) => ` ${sequenceOf(place)} ${nodes[place]}`);
+  return ["interface Ethernet9", " ip access-group EDGE in", "ip access-list extended EDGE", ...entries];
 }
 
 /** The routes of `routes.ts`, as lines from which the simulator makes its routing table. */
@@ -104,13 +122,16 @@ export function nodesInLines(text: string): Table<string> {
   const name = /\bname (\d+)/u.exec(text)?.[1];
   if (name !== undefined) nodes[VTP_PLACE] = name;
   for (const [, vlan] of text.matchAll(/192\.0\.2\.(\d+)/gu)) nodes[`${CLI} vlan=${vlan}`] = vlan!;
+  for (const [, sequence, action, condition] of text.matchAll(/(\d+) (permit|deny) +([\w. ]+)/gu))
+    nodes[aclPlace(sequence!)] = `${action} ${condition}`;
   return nodes;
 }
 
 type Operation = PlanSection["operations"][number];
 
 function valueOf(place: Place, after: unknown): string | undefined {
-  const value = isEntry(place) && typeof after === "object" ? (after as { action?: number }).action : after;
+  const leaf = isAclEntry(place) ? "rule" : isEntry(place) && "action";
+  const value = leaf && typeof after === "object" ? (after as Table<unknown>)[leaf] : after;
   return valueAt(place, String(value));
 }
 
@@ -118,7 +139,7 @@ function afterOperation(nodes: Table<string>, device: string, operation: Operati
   const place = placeOf(device, operation.path);
   if (operation.op === "delete") return withNode(nodes, place, undefined);
   const written = operation.op === "move" ? nodes : withNode(nodes, place, valueOf(place, operation.after));
-  if (operation.op === "replace" || operation.insert === undefined) return written;
+  if (operation.op === "replace" || operation.insert === undefined || isAclEntry(place)) return written;
   const { insert } = operation;
   const anchor = "anchor" in insert ? keyOf(placeOf(device, insert.anchor)) : undefined;
   return withPosition(written, place, insert.where, anchor);

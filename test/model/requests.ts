@@ -1,4 +1,5 @@
 /** The API requests for what the model asks. */
+import { isAclEntry } from "./access-list.ts";
 import { documentFor, instanceDocument } from "./documents.ts";
 import type { Ask } from "./plan.ts";
 import { negationLines } from "./negations.ts";
@@ -45,7 +46,8 @@ export function requestFor(ask: Ask): readonly [string, object] {
     case "edit": {
       const [device, node] = ask.place.split(" ");
       const value = node!.includes("=") ? undefined : ask.value;
-      const path = isEntry(ask.place) && value === undefined ? entryPath(ask.place) : pathOf(ask.place);
+      const isListed = isEntry(ask.place) || isAclEntry(ask.place);
+      const path = isListed && value === undefined ? entryPath(ask.place) : pathOf(ask.place);
       return [
         "/edits",
         {

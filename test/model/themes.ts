@@ -1,5 +1,6 @@
 /** How often each step is drawn. */
 import * as fc from "fast-check";
+import { ACL_PLACES } from "./access-list.ts";
 import { CLI, DEVICES, type Instance, NATIVE } from "./reference.ts";
 import { PHRASES } from "./searching.ts";
 import { ROTATION_FAULTS, SUSPENDED_BEFORE, APPROVED, type FileEdit, type Planning, type Step } from "./steps.ts";
@@ -310,7 +311,7 @@ export const THEMES = {
     opening: ntpServer,
     weights: {
       put: 7,
-      edit: 3,
+      edit: 6,
       accept: 1,
       "out-of-band": 2,
       remove: 1,
@@ -328,7 +329,7 @@ export const THEMES = {
       search: 2,
     },
     services: ["s5", "s5", "s5", "s1"],
-    places: LINES,
+    places: [...LINES, ...ACL_PLACES],
     checked: 8,
     fates: { ...EVERYTHING.fates, disturbed: 4 },
     edits: weighted([2, linesEdit], [3, anyEdit], [1, fieldEdit({ targets: [CLI, "core"] })]),
