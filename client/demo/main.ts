@@ -17,12 +17,13 @@ import { BrokenStory } from "./fact.ts";
 import { type Guide, handedOver } from "./handed-over.ts";
 import { credentialVariables } from "./initial-config.ts";
 import { type Approver, createNarrator } from "./narrator.ts";
+import { openSshChapter, startSwitch } from "./open-ssh.ts";
 import { startSimulatedDevice } from "./simulated-device.ts";
 import { type Chapter, createStage, play } from "./stage.ts";
 import { labDevices, opening, story, storyDevices } from "./story.ts";
 import { startTenure } from "./tenure-up.ts";
 import { routerStory } from "./routers.ts";
-import { type Tracker, routersProblem } from "./frr-router.ts";
+import { routersProblem } from "./frr-router.ts";
 import { startFabric } from "./fabric.ts";
 import { fabricOpening, maintenanceStory } from "./maintenance.ts";
 
@@ -88,10 +89,11 @@ async function runDemo(
 async function tourOf(
   by: Mode,
   folder: string,
-  tracked: Tracker,
+  tracked: <T extends { stop(): Promise<void> }>(starting: Promise<T>) => Promise<T>,
 ): Promise<{ chapters: readonly Chapter[]; guide: Guide }> {
   const page = "examples/demo/README.md";
-  if (by === "story") return { chapters: story, guide: { page } };
+  if (by === "story")
+    return { chapters: [...story, openSshChapter(await tracked(startSwitch(folder)))], guide: { page } };
   if (by === "hand") return { chapters: [opening(labDevices)], guide: { page } };
   if (by === "brownfield")
     return {

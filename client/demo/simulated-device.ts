@@ -2,10 +2,9 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
-import { packageRoot } from "../../runtime/package-root.ts";
-import { startTiedProcess } from "../../runtime/temporal/tied-process.ts";
 import { BrokenStory } from "./fact.ts";
-import { DEMO_USER, type RouterSettings, initialConfig, moduleFiles } from "./initial-config.ts";
+import { type RouterSettings, initialConfig, moduleFiles } from "./initial-config.ts";
+import { startSimulatorProcess } from "./simulator-process.ts";
 
 export interface DemoDevice {
   readonly name: string;
@@ -40,43 +39,22 @@ const readySchema = z.object({
   control: z.string(),
 });
 const rpcsSchema = z.array(z.object({ operation: z.string(), role: z.string().optional() }));
-const READY_LIMIT_MS = 20_000;
 
 /** Starts the device and returns when it listens. Its files go to `folder`. */
 export async function startSimulatedDevice(
   { name, protocol, settings, files }: DemoDevice,
   folder: string,
 ): Promise<SimulatedDevice> {
-  const configFile = join(folder, `${name}.json`);
   if (files === undefined) await writeFile(join(folder, `${name}.xml`), initialConfig(name, settings));
   const config = {
     name,
     modules: files?.modules ?? moduleFiles,
-    users: [DEMO_USER],
     initialConfigFile: files?.config ?? `${name}.xml`,
     ...(protocol === "netconf" ? {} : { [protocol]: {} }),
   };
-  await writeFile(configFile, JSON.stringify(config), { mode: 0o600 });
-
-  let output = "";
-  let ready: (line: string) => void = () => undefined;
-  const listening = new Promise<string>((resolve) => {
-    ready = resolve;
-  });
-  const main = join(packageRoot, "dist", "simulator", "main.js");
-  const child = await startTiedProcess(process.execPath, [main, configFile], {
-    onOutput: (text) => {
-      output += text;
-      // Its one line of JSON; what it complains about on standard error is no JSON.
-      const line = /^\{.*\}$/m.exec(output);
-      if (line !== null && output.includes("\n", line.index)) ready(line[0]);
-    },
-  });
-  const failed = Promise.race([child.exited, timeOut(READY_LIMIT_MS)]).then(() => {
-    throw new BrokenStory(`the simulated device ${name} did not start: ${child.lastOutput()}`);
-  });
+  const { ready, stop } = await startSimulatorProcess(config, folder, readySchema);
+  const { host, port, ports, ca, control } = ready;
   try {
-    const { host, port, ports, ca, control } = readySchema.parse(JSON.parse(await Promise.race([listening, failed])));
     const caFile = join(folder, `${name}-ca.pem`);
     await writeFile(caFile, ca);
     return {
@@ -108,20 +86,12 @@ export async function startSimulatedDevice(
           .map(({ operation }) => operation);
       },
       running: () => ask(name, `${control}/running`, { method: "GET" }),
-      stop: async () => {
-        await child.stop();
-      },
+      stop,
     };
   } catch (error) {
-    await child.stop();
+    await stop();
     throw error;
   }
-}
-
-function timeOut(limitMs: number): Promise<void> {
-  return new Promise((resolve) => {
-    setTimeout(resolve, limitMs).unref();
-  });
 }
 
 async function ask(

@@ -86,6 +86,15 @@ export async function askForApproval(stage: Stage): Promise<readonly string[]> {
   return ["approve", plan, "--digest", digest];
 }
 
+export function reject(comment: string): Step {
+  return async (stage) => {
+    const words = ["plan", "reject", stage.planInHand().plan, "--comment", comment];
+    const { state } = await stage.tenure(words, z.object({ state: z.string() }));
+    checkFact("the final state of the plan", { expected: "rejected", found: state });
+    stage.narrator.say("Plan rejected. Nothing was sent.");
+  };
+}
+
 export function retry(expected: Ending): Step {
   return (stage) => apply(stage, ["plan", "retry", stage.planInHand().plan], expected);
 }
