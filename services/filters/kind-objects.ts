@@ -1,7 +1,7 @@
 /** The filters of a YANG device on both sides of a change, and where their names occur. */
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import { PathIndex } from "../../model/paths/path-index.ts";
-import type { Sides } from "../../plan/filters/packets/list-changes.ts";
+import type { Sides } from "../../plan/filters/sides.ts";
 import { pathWords } from "../../plan/review/path-words.ts";
 import { type ConfigChange, type DeviceObject, SIDES, type Side } from "../../resources/effects/config-change.ts";
 import { FILTER_KINDS, type FilterKind } from "../../resources/effects/find-effects.ts";

@@ -2,7 +2,7 @@
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import { BLOCK, type Diagram, PASS } from "../../plan/filters/diagrams.ts";
 import type { Difference, FilterChange, FilterChanges } from "../../plan/filters/filter-change.ts";
-import type { Sides } from "../../plan/filters/packets/list-changes.ts";
+import { type Sides, existenceEvent } from "../../plan/filters/sides.ts";
 import { type PolicyUser, compareRoutes, routingChanges } from "../../plan/filters/routes/routing-changes.ts";
 import { type ConfigChange, type DeviceObject, SIDES, type Side } from "../../resources/effects/config-change.ts";
 import type { RouteFilter } from "../../resources/kinds/bgp.ts";
@@ -52,7 +52,7 @@ function ownChange(
     kind: KIND_NAMES[kind],
     name,
     usedBy: [...new Set([...naming.map((each) => `${KIND_NAMES[each.kind]} ${each.name}`), ...uses.map(useLabel)])],
-    event: sides.before ? (sides.after ? undefined : "deleted") : "created",
+    event: existenceEvent({ before: sides.before !== undefined, after: sides.after !== undefined }),
     paths: changed,
     isCovered: !hasOtherUses && (isInReadAcls || changed.some((path) => reached.has(path))),
     isIdle:

@@ -6,15 +6,9 @@ import type { InstancePath } from "../../../model/path.ts";
 import type { DataTree } from "../../../model/tree.ts";
 import { type PlacedLine, pathOf, shownLine } from "../../cli/placed-lines.ts";
 import type { FilterChange } from "../filter-change.ts";
-import {
-  type EditedList,
-  type ListName,
-  type Place,
-  type Sides,
-  listChanges,
-  listId,
-} from "../packets/list-changes.ts";
+import { type EditedList, type ListName, type Place, listChanges, listId } from "../packets/list-changes.ts";
 import { PROTOCOLS, only, ruleForAll } from "../packets/packet-rules.ts";
+import type { Sides } from "../sides.ts";
 import { AclConfig, type ListUse, listAt } from "./acl-config.ts";
 import { DEFINITION } from "./object-groups.ts";
 import type { Platform } from "./platforms.ts";

@@ -2,7 +2,7 @@
 import type { Dialect } from "../../../codec/cli/dialect.ts";
 import type { DataTree } from "../../../model/tree.ts";
 import type { FilterChange, FilterChanges } from "../filter-change.ts";
-import type { Sides } from "../packets/list-changes.ts";
+import type { Sides } from "../sides.ts";
 import { aclChanges } from "./acl-changes.ts";
 import { differingLines } from "./differing-lines.ts";
 import { EOS_POLICY, type Platform } from "./platforms.ts";

@@ -1,4 +1,4 @@
-/** The meaning of filter lines on one platform, as far as it is modelled. Both sides of a change share it. */
+/** The meaning of filter lines on one platform, as far as it is modelled. */
 import { getOrCreate, groupBy } from "../../../model/grouped.ts";
 import type { Filters, LineMeaning } from "../../cli/policy/filters.ts";
 import type { FilterName, FilterPart, PolicyLine } from "../../cli/policy/policy-lines.ts";
@@ -11,13 +11,19 @@ import { intersection } from "../sets.ts";
 import * as rules from "./list-rules.ts";
 import type { Platform } from "./platforms.ts";
 
+/** What an access list selects. Outside routing protocols it selects packets, as for NAT or policy routing. */
+export type Purpose = "bgp" | "routes" | "packets";
+
 export interface MeaningContext {
   readonly conditions: Conditions;
   readonly platform: Platform;
-  /** What an access list selects. Outside routing protocols it selects packets, as for NAT or policy routing. */
-  readonly purposeOf: (list: FilterName) => "bgp" | "routes" | "packets";
+  readonly purposeOf: (list: FilterName) => Purpose;
   /** A line changes what a missing filter does. */
   readonly missingPolicy: string | undefined;
+  /** The lines of a block that seems to define this filter, in a form that the profile does not know. */
+  readonly unreadLines: (filter: FilterName) => readonly string[];
+  /** The diagrams of rules, which both sides of a change share. */
+  readonly rules: Map<string, Diagram>;
 }
 
 /** The clauses that test a route with a list in the usual way. */
@@ -26,7 +32,6 @@ const EXPANDED = /-list (?:expanded|regexp|[1-5]\d\d) /u;
 
 export class PlatformMeaning implements LineMeaning {
   readonly #context: MeaningContext;
-  readonly #rules = new Map<string, Diagram>();
 
   constructor(context: MeaningContext) {
     this.#context = context;
@@ -37,7 +42,7 @@ export class PlatformMeaning implements LineMeaning {
     const isExpanded = EXPANDED.test(text);
     const purpose = filter.source.kind.endsWith("access-list") ? this.#context.purposeOf(filter) : undefined;
     const meaning = [filter.source.kind, isExpanded, purpose, value].join(" ");
-    return getOrCreate(this.#rules, meaning, () => {
+    return getOrCreate(this.#context.rules, meaning, () => {
       const exact =
         purpose === undefined ? this.#listRule(filter, value, isExpanded) : this.#accessRule(value, purpose);
       return exact ?? this.#context.conditions.unmodelled(text, meaning);
@@ -75,8 +80,10 @@ export class PlatformMeaning implements LineMeaning {
     return this.#context.conditions.diagrams.passWith(Object.fromEntries(attributes));
   }
 
+  /** On EOS, a later entry tests the route as it arrived. */
   series(earlier: Diagram, later: Diagram): Diagram {
-    return this.#context.conditions.series(earlier, later);
+    const { conditions, platform } = this.#context;
+    return (platform === "eos" ? conditions.diagrams : conditions).series(earlier, later);
   }
 
   afterLastEntry({ text }: PolicyLine): Diagram {
@@ -86,8 +93,11 @@ export class PlatformMeaning implements LineMeaning {
       : conditions.unmodelled(`${text}, for routes that no later entry matches`, "continue");
   }
 
-  withoutEntries({ source }: FilterName, isDefined: boolean): Diagram {
-    const { conditions, missingPolicy } = this.#context;
+  withoutEntries(filter: FilterName, isDefined: boolean): Diagram {
+    const { source } = filter;
+    const { conditions, missingPolicy, unreadLines } = this.#context;
+    const unread = unreadLines(filter);
+    if (unread[0] !== undefined) return conditions.unmodelled(unread[0], unread.join("\n"));
     if (!isDefined && missingPolicy !== undefined) return conditions.unmodelled(missingPolicy);
     return (isDefined ? source.empty : source.missing) === "permit" ? PASS : BLOCK;
   }
@@ -103,7 +113,7 @@ export class PlatformMeaning implements LineMeaning {
     return (source.kind.startsWith("large") ? rules.largeCommunityRule : rules.extendedCommunityRule)(conditions, rule);
   }
 
-  #accessRule(rule: string, purpose: ReturnType<MeaningContext["purposeOf"]>): Diagram | undefined {
+  #accessRule(rule: string, purpose: Purpose): Diagram | undefined {
     const { conditions, platform } = this.#context;
     if (purpose === "packets" || platform === "other") return undefined;
     const own = platform === "frr" ? rules.zebraRule(conditions.diagrams, rule) : undefined;

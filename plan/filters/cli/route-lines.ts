@@ -1,6 +1,7 @@
 /** Prepares the policy lines of a configuration for an exact comparison, which needs more than the order of commands does. */
-import type { PeerFact, PolicyLine } from "../../cli/policy/policy-lines.ts";
-import { nestedText } from "../../cli/placed-lines.ts";
+import type { PolicySource } from "../../../codec/cli/policy-source.ts";
+import type { FilterName, PeerFact, PolicyLine } from "../../cli/policy/policy-lines.ts";
+import { type PlacedLine, nestedText } from "../../cli/placed-lines.ts";
 import type { Attribute } from "../conditions.ts";
 import type { Platform } from "./platforms.ts";
 
@@ -15,25 +16,58 @@ const ATTRIBUTES: readonly (readonly [RegExp, Attribute])[] = [
   [/^set as-path /u, "asPath"],
 ];
 
-/** Each gets a number: an entry by its place, if the profile finds none. */
+/**
+ * The order of commands needs only the lines that a router prints. A file that a person wrote may also have list entries
+ * without a number, and FRR's lists under their earlier `ip` keyword.
+ */
+export function lenientSource(source: PolicySource): PolicySource {
+  const filters = source.filters.map((filter) => ({
+    ...filter,
+    entry: filter.entry
+      .replace(String.raw` seq (?<seq>\d+)`, String.raw`(?: seq \d+)?`)
+      .replace(/^\^bgp /u, "^(?:bgp|ip) "),
+  }));
+  return { ...source, filters };
+}
+
+/** Each entry gets a number, and each address family the name that the platform prints. */
 export function exactLines(platform: Platform, lines: readonly PolicyLine[]): readonly PolicyLine[] {
   const places = new Map<string, number>();
   const exact = lines.flatMap((line) => {
     if (line.text.startsWith("no route-map ")) return [];
-    return line.unnumberedIn === undefined ? asClauses(line) : [numbered(line, places)];
+    const filter = line.unnumberedIn ?? (isStrange(line) ? line.part?.filter : undefined);
+    return filter === undefined ? asClauses(withPrintedFamily(platform, line)) : [numbered(line, filter, places)];
   });
   return platform === "eos" ? withEosInheritance(exact) : exact;
 }
 
-function numbered(line: PolicyLine, places: Map<string, number>): PolicyLine {
-  const { unnumberedIn: filter } = line;
-  if (filter === undefined) return line;
-  const afterName = nestedText(line.line).slice(filter.at + filter.name.length);
-  const { seq, action, rule = "" } = ENTRY.exec(afterName)?.groups ?? {};
-  const place = Number(seq ?? (places.get(filter.id) ?? 0) + 1);
-  places.set(filter.id, place);
-  const part = { filter, seq: place, role: "entry", permits: action === "permit", value: rule } as const;
+/** A line of a list that is neither an entry, a remark nor the list's header. */
+function isStrange({ part, line }: PolicyLine): boolean {
+  if (part === undefined || part.seq !== undefined) return false;
+  const rest = afterName(line, part.filter).replace(/^ (?:> )?/u, "");
+  return rest !== "" && !NO_CLAUSE.test(rest);
+}
+
+/** An entry without a number follows all others. A rule that cannot be read keeps the line's text, and is not modelled. */
+function numbered(line: PolicyLine, filter: FilterName, highest: Map<string, number>): PolicyLine {
+  const { seq, action, rule = line.text } = ENTRY.exec(afterName(line.line, filter))?.groups ?? {};
+  const last = highest.get(filter.id) ?? 0;
+  const place = Number(seq ?? last + 1);
+  highest.set(filter.id, Math.max(last, place));
+  const part = { filter, seq: place, role: "entry", permits: action !== "deny", value: rule } as const;
   return { ...line, part, unnumberedIn: undefined, uses: [] };
+}
+
+function afterName(line: PlacedLine, { at, name }: FilterName): string {
+  return nestedText(line).slice(at + name.length);
+}
+
+/** `ipv4` and `ipv4 unicast` are one family. */
+function withPrintedFamily(platform: Platform, line: PolicyLine): PolicyLine {
+  if (platform === "other" || line.facts.length === 0) return line;
+  const printed = (family: string): string =>
+    family.replace(/^(ipv[46])(?: unicast)?$/u, platform === "frr" ? "$1 unicast" : "$1");
+  return { ...line, facts: line.facts.map((fact) => ({ ...fact, family: printed(fact.family) })) };
 }
 
 /** A line of a map that is no known clause may both select and change routes. */

@@ -10,6 +10,7 @@ import { Diagrams } from "../diagrams.ts";
 import { unknownDifference } from "../difference.ts";
 import type { IpVersion } from "../fields.ts";
 import type { Difference, FilterChange } from "../filter-change.ts";
+import { type Side, type Sides, attachmentEvent, existenceEvent } from "../sides.ts";
 import { compareRules } from "./compare-rules.ts";
 import { type PacketRule, ruleForAll } from "./packet-rules.ts";
 
@@ -17,8 +18,6 @@ export interface ListName {
   readonly version: IpVersion;
   readonly name: string;
 }
-
-export type Sides<Value> = Readonly<Record<"before" | "after", Value>>;
 
 export interface EditedList extends ListName {
   readonly exists: Sides<boolean>;
@@ -42,7 +41,7 @@ export interface AccessLists {
   readonly edited: readonly EditedList[];
   readonly places: readonly Place[];
   /** Also of a list that does not exist. They end with a rule for all packets. */
-  readonly rulesOf: (side: "before" | "after", list: ListName) => readonly PacketRule[];
+  readonly rulesOf: (side: Side, list: ListName) => readonly PacketRule[];
   /** The rules that only some models add before the last one of a list. */
   readonly possibleRules?: (version: IpVersion) => { readonly rule: PacketRule; readonly reason: string } | undefined;
 }
@@ -66,7 +65,7 @@ export function listChanges(lists: AccessLists): readonly FilterChange[] {
     const usedBy = [...labelsOf(kept), ...list.otherUses];
     // The places that gain or lose a new or deleted list say all about it.
     if (usedBy.length === 0 && moved.has(list) && !(list.exists.before && list.exists.after)) return [];
-    const event = list.exists.before ? (list.exists.after ? undefined : "deleted") : "created";
+    const event = existenceEvent(list.exists);
     const names = { before: list.name, after: list.name };
     const difference = compareLists(conditions, lists, list.version, names);
     const isCovered = usedBy.length === 0 && moved.has(list);
@@ -102,20 +101,13 @@ export function listChanges(lists: AccessLists): readonly FilterChange[] {
   return [...own, ...attached];
 }
 
-/** Of the filters at one place, by name. */
-export function attachmentEvent({ before, after }: Sides<string | undefined>): string | undefined {
-  if (before === after) return undefined;
-  if (before === undefined) return "attached";
-  return after === undefined ? "detached" : `replaces ${before}`;
-}
-
 function compareLists(
   conditions: Conditions,
   { rulesOf, possibleRules }: AccessLists,
   version: IpVersion,
   names: Sides<string | undefined>,
 ): Difference {
-  const rulesOn = (side: "before" | "after"): readonly PacketRule[] => {
+  const rulesOn = (side: Side): readonly PacketRule[] => {
     const name = names[side];
     return name === undefined ? [ruleForAll(true)] : rulesOf(side, { version, name });
   };

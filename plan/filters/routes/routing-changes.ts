@@ -7,7 +7,7 @@ import type { Diagram } from "../diagrams.ts";
 import { differenceOf, unknownDifference } from "../difference.ts";
 import type { IpVersion } from "../fields.ts";
 import type { Difference, RoutingChange, Session } from "../filter-change.ts";
-import { type Sides, attachmentEvent } from "../packets/list-changes.ts";
+import { type Side, type Sides, attachmentEvent } from "../sides.ts";
 import { routeInputs } from "./describe-routes.ts";
 
 export interface NamedFilter {
@@ -24,7 +24,7 @@ export interface PolicyUser {
   readonly filters: Sides<readonly NamedFilter[]>;
   /** Users with the same filters and the same `variant` have the same diagrams. */
   readonly variant: string;
-  readonly diagramOn: (side: "before" | "after") => Diagram;
+  readonly diagramOn: (side: Side) => Diagram;
   /** The changed nodes of the user itself, and those of its filters. */
   readonly ownPaths: readonly InstancePath[];
   readonly filterPaths: () => readonly InstancePath[];

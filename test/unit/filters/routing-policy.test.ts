@@ -103,6 +103,35 @@ router bgp 64500
   });
 });
 
+describe("an FRR file that a person wrote", async () => {
+  const frr = await cliModel("frr");
+  const { routing } = editor(
+    { ...frr, read: (text) => frr.read(text, true) },
+    `ip prefix-list P permit 10.0.0.0/8
+ip community-list 14 permit 64500:4
+route-map M permit 10
+ match ip address prefix-list P
+ match community 14
+route-map ODD
+ set metric 1
+router bgp 64500
+ neighbor 10.0.0.2 remote-as 64501
+ address-family ipv4
+  neighbor 10.0.0.2 route-map M out
+`,
+  );
+
+  test("entries without a number count, also under FRR's earlier keyword", () => {
+    expect(routing("P permit", "P deny")[0][1]).toBe("no longer advertises 10.0.0.0/8 with community 64500:4");
+    expect(routing("64500:4", "64500:5")[0][1]).toMatch(/^now advertises 10.0.0.0\/8 with community 64500:5/u);
+  });
+
+  test("a line of a list or map that cannot be read is not taken for absent", () => {
+    expect(routing("P permit", "P prmit")[0][1]).toContain("Not modelled: ip prefix-list P prmit 10.0.0.0/8");
+    expect(routing("M out", "ODD out")[0][1]).toContain("Not modelled: route-map ODD");
+  });
+});
+
 describe("IOS", async () => {
   const { changes, filter, routing } = editor(
     await cliModel("cisco-ios-cli"),
@@ -137,7 +166,8 @@ router bgp 64500
   test("a list for policy routing selects packets", () => {
     const edit = ["host 10.0.0.1", "host 10.0.0.3"];
     expect(filter(...edit)).toContain("now permits any traffic from 10.0.0.3");
-    expect(changes(...edit).routing[0].verdict).toBe("unknown");
+    expect(changes(...edit).routing).toEqual([]);
+    expect(filter("10.0.0.9", "10.0.0.8")[1]).toBe("the effect is unknown. Not modelled: policy routing and NAT");
   });
 
   test("the order of an AS path list counts, and its example satisfies every expression", () => {

@@ -1,0 +1,128 @@
+/** The routing policy of a CLI device before and after a change, and the filters that the change edits. */
+import { statementsIn } from "../../../codec/cli/statements.ts";
+import { appendTo, getOrCreate, groupBy } from "../../../model/grouped.ts";
+import type { InstancePath } from "../../../model/path.ts";
+import { type PlacedLine, allLines, linesFrom, nestedText, pathOf, shownLine } from "../../cli/placed-lines.ts";
+import { Filters } from "../../cli/policy/filters.ts";
+import type { FilterName, PolicyLine, PolicyReader } from "../../cli/policy/policy-lines.ts";
+import { RoutingPolicy } from "../../cli/policy/routing-policy.ts";
+import type { Conditions } from "../conditions.ts";
+import type { Diagram } from "../diagrams.ts";
+import type { IpVersion } from "../fields.ts";
+import { routeConditions } from "../routes/settings.ts";
+import { SIDES, type Side, type Sides, onSides } from "../sides.ts";
+import type { CliChange } from "./acl-changes.ts";
+import { PlatformMeaning, type Purpose } from "./platform-meaning.ts";
+import { changedPolicyLines, exactLines } from "./route-lines.ts";
+
+export interface Edit {
+  readonly filter: FilterName;
+  /** Of its changed lines. */
+  readonly paths: readonly InstancePath[];
+}
+
+const MISSING_POLICY = /^bgp missing-policy .*action deny/u;
+const DEFINITION = /^(?!no )(?:\S+ ){0,2}(?:route-map|\S+-list) /u;
+/** A map of such a line selects packets, not routes. */
+export const PACKET_LINE: RegExp = /(?:^| )(?:policy route-map|nat) /u;
+const ROUTING_LINE = /^(?:(?:ipv6 )?router|vrf|ip vrf) |^ip(?:v6)? (?:protocol|nht) /u;
+
+export class PolicySides {
+  readonly conditions: Conditions = routeConditions();
+  readonly policies: Sides<RoutingPolicy>;
+  /** Of both sides. */
+  readonly changed: readonly PolicyLine[];
+  readonly edits: readonly Edit[];
+  /** For each filter, the edits that may change its result. */
+  readonly #editsBehind = new Map<string, Edit[]>();
+  readonly #purposes = new Map<string, Purpose>();
+
+  constructor(change: CliChange, reader: PolicyReader) {
+    const { platform, root, trees } = change;
+    const { conditions } = this;
+    const lines = onSides((side) => exactLines(platform, reader.readConfiguration(root, trees[side])));
+    const rules = new Map<string, Diagram>();
+    this.policies = onSides((side) => {
+      const meaning = new PlatformMeaning({
+        conditions,
+        platform,
+        rules,
+        missingPolicy: platform === "eos" ? missingPolicyLine(change, side) : undefined,
+        unreadLines: unreadDefinitions(change, side, reader),
+        purposeOf: (list) => this.purposeOf(list),
+      });
+      return new RoutingPolicy(reader.source.peers, new Filters(conditions.diagrams, meaning), lines[side]);
+    });
+    this.changed = changedPolicyLines(lines.before, lines.after);
+    this.edits = groupBy(this.changed, ({ part }) => part?.filter.id ?? "").flatMap((own) => {
+      const filter = own[0].part?.filter;
+      return filter === undefined ? [] : { filter, paths: own.map(({ line }) => pathOf(line)) };
+    });
+    for (const edit of this.edits)
+      for (const id of this.#dependents(edit.filter)) appendTo(this.#editsBehind, id, edit);
+  }
+
+  editsBehind(filters: readonly FilterName[]): readonly Edit[] {
+    return [...new Set(filters.flatMap(({ id }) => this.#editsBehind.get(id) ?? []))];
+  }
+
+  /** A prefix list has its own IP version. A map has those of its clauses, and those of its users. */
+  versionsOf({ id, source }: FilterName, ofUsers: readonly IpVersion[]): readonly IpVersion[] {
+    if (source.kind.startsWith("ipv6")) return ["ipv6"];
+    if (source.prefixes === true || source.kind === "access-list") return ["ipv4"];
+    const lines = SIDES.flatMap((side) => this.policies[side].filters.entriesOf(id).flat());
+    const has = (start: string): boolean => lines.some(({ text }) => text.startsWith(start));
+    if (!has("match ipv6 address ") && !ofUsers.includes("ipv6")) return ["ipv4"];
+    return has("match ip address ") || ofUsers.includes("ipv4") ? ["ipv4", "ipv6"] : ["ipv6"];
+  }
+
+  purposeOf(filter: FilterName): Purpose {
+    return getOrCreate(this.#purposes, filter.id, () => {
+      const texts = this.endUsers(filter);
+      if (texts.every((text) => text.startsWith("router bgp ") && !text.includes(" redistribute "))) return "bgp";
+      return texts.every((text) => ROUTING_LINE.test(text)) ? "routes" : "packets";
+    });
+  }
+
+  /** The lines outside all filters that use it, directly or not. */
+  endUsers(filter: FilterName): readonly string[] {
+    const filters = [...this.#dependents(filter)];
+    const users = SIDES.flatMap((side) => filters.flatMap((id) => this.policies[side].filters.usersOf(id)));
+    return users.flatMap(({ part, line }) => (part === undefined ? nestedText(line) : []));
+  }
+
+  /** The filter, and those that use it on either side. */
+  #dependents({ id }: FilterName): ReadonlySet<string> {
+    const { before, after } = this.policies;
+    return before.filters.withDependents([id]).union(after.filters.withDependents([id]));
+  }
+}
+
+function missingPolicyLine({ root, trees }: CliChange, side: Side): string | undefined {
+  return allLines(root, trees[side].roots)
+    .map(shownLine)
+    .find((text) => MISSING_POLICY.test(text));
+}
+
+/** Such as `route-map OUT` without an action and a number. The filter would otherwise count as missing. */
+function unreadDefinitions(
+  { root, trees }: CliChange,
+  side: Side,
+  reader: PolicyReader,
+): (filter: FilterName) => readonly string[] {
+  let unread: readonly PlacedLine[] | undefined;
+  const isUnread = (top: PlacedLine): boolean =>
+    DEFINITION.test(shownLine(top)) &&
+    reader.readAll(linesFrom(top)).every(({ part, unnumberedIn }) => !(part ?? unnumberedIn));
+  return ({ name, source }) => {
+    unread ??= statementsIn(root, trees[side].roots)
+      .map((top) => ({ ...top, above: [] }))
+      .filter(isUnread);
+    const keyword = /route-map|prefix-list|as-path|community/u.exec(source.kind)?.[0];
+    const own = unread.filter((top) => {
+      const text = shownLine(top);
+      return keyword !== undefined && text.includes(keyword) && text.split(" ").includes(name);
+    });
+    return own.flatMap(linesFrom).map(shownLine);
+  };
+}
