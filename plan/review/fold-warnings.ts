@@ -74,7 +74,8 @@ function serviceDetails(
 }
 
 function foldTopic(group: readonly SharedNote[]): readonly FoldedWarning[] {
-  if (group.length <= MAX_REPEATS && group.every(({ filter }) => filter !== undefined))
+  const isAboutFilters = group.every(({ filter }) => filter !== undefined);
+  if (isAboutFilters && group.length <= MAX_REPEATS)
     return sortNaturally(group, (note) => headOf(note)).map(filterWarning);
   const details = sortNaturally(group.map(warningText), String);
   const topic = group[0]?.topic;
@@ -85,7 +86,17 @@ function foldTopic(group: readonly SharedNote[]): readonly FoldedWarning[] {
   const ranges = deviceRanges(names);
   const devices = ranges.length > MAX_DEVICES_LENGTH ? `${String(names.length)} devices` : ranges;
   const count = group.reduce((sum, note) => sum + Math.max(1, note.names.length), 0);
-  return [{ text: `${names.length === 0 ? "" : `${devices}: `}${String(count)} ${topic}.`, details }];
+  const text = `${names.length === 0 ? "" : `${devices}: `}${String(count)} ${topic}.`;
+  return [{ text, ...(isAboutFilters ? manyFindings(group) : { details }) }];
+}
+
+/** One line for each finding. The first finding of each filter comes before the others. */
+function manyFindings(notes: readonly SharedNote[]): Omit<FoldedWarning, "text"> {
+  const all = sortNaturally(notes, (note) => headOf(note)).map((note) =>
+    (note.filter?.findings ?? []).map((finding) => `${headOf(note)}: ${finding}`),
+  );
+  const lines = [...all.flatMap((own) => own.slice(0, 1)), ...all.flatMap((own) => own.slice(1))];
+  return { findings: lines.slice(0, SHOWN_FINDINGS), details: lines.slice(SHOWN_FINDINGS) };
 }
 
 /** Adds warnings that are outside the plan's documents. */

@@ -35,7 +35,8 @@ export function aclKindChanges(change: ConfigChange, objects: FilterObjects): re
     const paths = objects.pathsBehind(acl);
     const exists = { before: acl.sides.before !== undefined, after: acl.sides.after !== undefined };
     const otherUses = [...new Set(otherUsesOf(objects, acl, "after").map(useLabel))];
-    return paths.length === 0 ? [] : { ...nameOf(acl), exists, paths, otherUses };
+    const wasNamed = otherUsesOf(objects, acl, "before").length > 0;
+    return paths.length === 0 ? [] : { ...nameOf(acl), exists, paths, otherUses, wasNamed };
   });
   const unsure = acls.flatMap((acl) => unsurePlaces(change, objects, acl));
   // A list that is not read may take the place of another.
@@ -85,12 +86,13 @@ function attachedPlaces(
     const had = old?.get(key) ?? [];
     const has = next?.get(key) ?? [];
     const [first] = [...has, ...had];
-    if (first === undefined || (has.length === 0 && isRemoved(change, first.port))) return [];
+    if (first === undefined || (has.length === 0 && isOnlyOn("before", change, first.port))) return [];
     const paths = [...had, ...has].map(({ path }) => path).filter((path) => change.changesAt(path));
     const place = { label: first.label, version: first.version, paths };
     if (had.length > 1 || has.length > 1) return chainedPlaces(place, [...had, ...has]);
     const names = { before: had[0]?.name, after: has[0]?.name };
-    return [{ ...place, names, doubt: names.before === names.after ? undefined : doubt }];
+    const isNew = had.length === 0 && isOnlyOn("after", change, first.port);
+    return [{ ...place, names, isNew, doubt: names.before === names.after ? undefined : doubt }];
   });
 }
 
@@ -101,10 +103,9 @@ function chainedPlaces(place: Omit<Place, "names">, attachments: readonly Attach
   return Array.from(names, (name) => ({ ...place, names: { before: name, after: name }, doubt }));
 }
 
-function isRemoved(change: ConfigChange, port: string): boolean {
-  const { before, after } = change.of("Interface");
+function isOnlyOn(side: Side, change: ConfigChange, port: string): boolean {
   const key = subjectKey("Interface", { name: port });
-  return before.has(key) && !after.has(key);
+  return SIDES.every((each) => change.of("Interface")[each].has(key) === (each === side));
 }
 
 /** The changed uses that the kind does not read, such as a terminal line's. */

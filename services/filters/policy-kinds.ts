@@ -1,5 +1,6 @@
 /** What a change to the routing policy kinds of a YANG device does: to each edited object, and to its peers and other users. */
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
+import { findNode } from "../../model/tree.ts";
 import { BLOCK, type Diagram, PASS } from "../../plan/filters/diagrams.ts";
 import type { Difference, FilterChange, FilterChanges } from "../../plan/filters/filter-change.ts";
 import { type Sides, existenceEvent } from "../../plan/filters/sides.ts";
@@ -27,7 +28,10 @@ export function policyKindChanges(change: ConfigChange, objects: FilterObjects):
   const others = objects.all
     .filter((object) => object.kind === "RoutingPolicy" && objects.pathsBehind(object).length > 0)
     .flatMap((policy) => otherUsers(objects, policies, policy, inChains.has(policy.name)));
-  const users = [...peers, ...others];
+  const detached = objects.all
+    .filter(({ kind }) => kind === "RoutingPolicy")
+    .flatMap((policy) => lostUsers(change, objects, policy));
+  const users = [...peers, ...others, ...detached];
   const reached = new Set(users.flatMap((user) => user.filterPaths()));
   const filters = objects.all
     .filter(({ kind, changed }) => kind !== "ACL" && changed.length > 0)
@@ -136,5 +140,26 @@ function otherUsers(
       diagramOn: (side) => aloneDiagram(policies, policy.name, side),
       ownPaths: [],
       filterPaths: () => objects.pathsBehind(policy),
+    }));
+}
+
+/** Such as an IGP that loses its export policy, or gets another. */
+function lostUsers(change: ConfigChange, objects: FilterObjects, policy: FilterObject): readonly PolicyUser[] {
+  const kept = new Set(objects.usesOf(policy, "after").map(formatInstancePath));
+  const isLost = (path: InstancePath): boolean => {
+    const text = formatInstancePath(path);
+    return !kept.has(text) && !IN_SESSION.test(text) && findNode(change.trees.after, path.slice(0, -1)) !== undefined;
+  };
+  return objects
+    .usesOf(policy, "before")
+    .filter(isLost)
+    .map((path) => ({
+      label: useLabel(path),
+      filters: { before: [{ kind: KIND_NAMES.RoutingPolicy, name: policy.name }], after: [] },
+      variant: "",
+      doubt: "this use of a policy",
+      diagramOn: () => PASS,
+      ownPaths: [path],
+      filterPaths: () => [],
     }));
 }

@@ -5,10 +5,11 @@ import { appendTo } from "../../../model/grouped.ts";
 import type { InstancePath } from "../../../model/path.ts";
 import type { DataTree } from "../../../model/tree.ts";
 import { type PlacedLine, pathOf, shownLine } from "../../cli/placed-lines.ts";
+import { unknownDifference } from "../difference.ts";
 import type { FilterChange } from "../filter-change.ts";
 import { type EditedList, type ListName, type Place, listChanges, listId } from "../packets/list-changes.ts";
 import { PROTOCOLS, only, ruleForAll } from "../packets/packet-rules.ts";
-import type { Sides } from "../sides.ts";
+import { type Sides, onSides } from "../sides.ts";
 import { AclConfig, type ListUse, listAt } from "./acl-config.ts";
 import { DEFINITION } from "./object-groups.ts";
 import type { Platform } from "./platforms.ts";
@@ -23,7 +24,7 @@ export interface CliChange {
 }
 
 /** A changed line without one of these words cannot attach or detach a list. */
-const MAY_USE_LIST = /access|traffic-filter|^(?:snmp-server|tftp-server) /u;
+const MAY_USE_LIST = /access|traffic-filter| acl |^(?:snmp-server|tftp-server) /u;
 
 const EOS_ICMPV6 = {
   rule: { ...ruleForAll(true), identity: "ICMPv6", services: [{ protocol: only(PROTOCOLS.icmpv6) }] },
@@ -51,13 +52,12 @@ export function aclChanges({ platform, root, trees, lines }: CliChange): readonl
     ...(definitions.length > 0 && namesEditedDefinition(configs, list) ? definitions.map(pathOf) : []),
   ];
   const mentions = { before: before.mentions(all), after: after.mentions(all) };
+  const named = onSides((side) => Map.groupBy(mentions[side], listId));
   const edited = all.flatMap((list): EditedList | [] => {
     const paths = pathsOf(list);
     const exists = { before: before.lists.has(listId(list)), after: after.lists.has(listId(list)) };
-    const uses = mentions.after.filter((use) => listId(use) === listId(list));
-    return paths.length === 0
-      ? []
-      : { ...list, exists, paths, otherUses: [...new Set(uses.map(({ label }) => label))] };
+    const otherUses = [...new Set(named.after.get(listId(list))?.map(({ label }) => label))];
+    return paths.length === 0 ? [] : { ...list, exists, paths, otherUses, wasNamed: named.before.has(listId(list)) };
   });
   const changes = listChanges({
     edited,
@@ -65,14 +65,37 @@ export function aclChanges({ platform, root, trees, lines }: CliChange): readonl
     rulesOf: (side, list) => configs[side].rulesOf(list),
     possibleRules: (version) => (platform === "eos" && version === "ipv6" ? EOS_ICMPV6 : undefined),
   });
-  return changes.map((change) =>
-    change.denies.length > 0 && selectsDrops(change) ? { ...change, mayOpen: true } : change,
-  );
+  return changes.length > 0 ? changes.map(forItsUsers) : unusedDefinitions(definitions);
 }
 
-/** Such a user may drop what the list permits, so a narrower list lets more through. */
-function selectsDrops({ usedBy }: FilterChange): boolean {
-  return usedBy.some((user) => /^(?:vlan access-map|class-map) /u.test(user));
+/** Some users do not simply pass what the list permits. */
+function forItsUsers(change: FilterChange): FilterChange {
+  const { usedBy, verdict, denies, kind } = change;
+  const has = (pattern: RegExp): boolean => usedBy.some((user) => pattern.test(user));
+  const unknown = (reason: string): FilterChange => ({
+    ...change,
+    ...unknownDifference([reason]),
+    mayOpen: change.mayOpen,
+  });
+  if (verdict === "same") return has(/^crypto /u) ? unknown("the single entries, which IPsec negotiates") : change;
+  if (has(/^line .* out$/u)) return unknown("access-class out, which tests the destination");
+  // Such a user may drop what the list permits, so a narrower list lets more through.
+  const selectsDrops = has(/^(?:vlan access-map|class-map) /u) || (kind !== "access list" && has(/^route-map /u));
+  return denies.length > 0 && selectsDrops ? { ...change, mayOpen: true } : change;
+}
+
+/** The plan records them, so that its approval does not carry over once a list names one. */
+function unusedDefinitions(lines: readonly PlacedLine[]): readonly FilterChange[] {
+  const headers = new Set(lines.map((line) => ownText(line.above[0] ?? line)));
+  return Array.from(headers, (header) => ({
+    ...unknownDifference(["its users, among which is no access list"]),
+    mayOpen: false,
+    kind: header.slice(0, header.lastIndexOf(" ")),
+    name: header.slice(header.lastIndexOf(" ") + 1),
+    usedBy: [],
+    paths: [],
+    isIdle: true,
+  }));
 }
 
 /** The identity of a rule has the lines of the groups that it names, after its own. */
@@ -99,6 +122,7 @@ function attachedPlaces(platform: Platform, configs: Sides<AclConfig>): readonly
       label,
       version,
       names: { before: uses.before?.name, after: uses.after?.name },
+      isNew: uses.before === undefined && label.startsWith("interface ") && !configs.before.hasBlock(block ?? ""),
       paths: isSame ? [] : lines.map(pathOf),
       doubt: isSame ? undefined : placeDoubt(platform, label, uses, isBlockGone),
     };

@@ -3,8 +3,9 @@ import type { Pattern } from "../../../codec/cli/pattern.ts";
 import { STEP } from "../../../codec/cli/lists/entries.ts";
 import { ownText, statementsIn } from "../../../codec/cli/statements.ts";
 import { appendTo, getOrCreate } from "../../../model/grouped.ts";
+import { formatInstancePath } from "../../../model/path.ts";
 import { type DataTree, childrenIn } from "../../../model/tree.ts";
-import { type PlacedLine, blocksAround, linesFrom, nestedText, shownLine } from "../../cli/placed-lines.ts";
+import { type PlacedLine, blocksAround, linesFrom, nestedText, pathOf, shownLine } from "../../cli/placed-lines.ts";
 import type { IpVersion } from "../fields.ts";
 import { type ListName, listId } from "../packets/list-changes.ts";
 import { NEIGHBOR_DISCOVERY, type PacketRule, ruleForAll } from "../packets/packet-rules.ts";
@@ -29,7 +30,8 @@ const NUMBERED = /^(?:(?:sequence )?(?<seq>\d+) +)?(?<rule>.*?)(?: sequence (?<l
 
 const ATTACHMENT =
   /^(?<place>(?:(?:interface|line|management|system control-plane|control-plane)\b.*) > |ip http )(?:ip |(?<ipv6>ipv6) )?(?:access-group|access-class|traffic-filter) (?:ipv4 |(?<named>ipv6) )?(?<name>\S+)(?<rest>.*)$/u;
-const GUARD = /^(?:snmp-server|ntp|ip ssh|ip http|login|netconf|restconf|username|tftp-server) /u;
+const GUARD =
+  /^(?:snmp-server|ntp|ip ssh|ip http|login|netconf|restconf|username|tftp-server) |^router .* > ip(?:v6)? access-group /u;
 /** Any word may be a name, but a number is one only after these. */
 const BEFORE_NUMBER =
   /(?:list|address|access|acl|access-\w+|filter|boundary|R[OW]|peer|serve|-only|source|group-\w+)$/u;
@@ -53,6 +55,7 @@ export class AclConfig {
   readonly #rules = new Map<string, readonly PacketRule[]>();
   /** For the entries that name no group. Both sides of a change share it. */
   readonly #parsed: Map<string, readonly PacketRule[]>;
+  #headers: ReadonlySet<string> | undefined;
   #texts: readonly (readonly [line: PlacedLine, text: string])[] | undefined;
 
   constructor(platform: Platform, root: Pattern, tree: DataTree, other?: AclConfig) {
@@ -98,12 +101,18 @@ export class AclConfig {
       if (isAboutNamesake(line, words)) return [];
       // A later word may be a community string.
       const label = blocksAround(line).map(shownLine)[0] ?? words.slice(0, 2).join(" ");
-      return named.map((list) => ({ ...list, id: text, label, line, role: GUARD.test(text) ? "guard" : "other" }));
+      return named.map((list) => ({
+        ...list,
+        id: `${formatInstancePath(pathOf(line))} ${text}`,
+        label,
+        line,
+        role: GUARD.test(text) ? "guard" : "other",
+      }));
     });
   }
 
   hasBlock(header: string): boolean {
-    return this.#others.some((top) => ownText(top) === header);
+    return (this.#headers ??= new Set(this.#others.map((top) => ownText(top)))).has(header);
   }
 
   #lines(): readonly (readonly [PlacedLine, string])[] {

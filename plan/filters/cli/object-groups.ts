@@ -1,4 +1,5 @@
 /** The object groups and time ranges of IOS, which the entries of access lists name. */
+import { appendTo } from "../../../model/grouped.ts";
 import { type Bits, bitsOfAddress, numberBits } from "../fields.ts";
 import { PROTOCOLS, type Service } from "../packets/packet-rules.ts";
 import { takeAddress, takeIcmp, takePorts, takeProtocol } from "./acl-words.ts";
@@ -10,9 +11,12 @@ export const DEFINITION: RegExp = /^(?:object-group|time-range|(?:ipv6 )?field-s
 
 export class ObjectGroups {
   readonly #definitions: Definitions;
+  readonly #byName = new Map<string, string[]>();
 
   constructor(definitions: Definitions) {
     this.#definitions = definitions;
+    for (const [header, lines] of definitions)
+      for (const line of lines) appendTo(this.#byName, header.slice(header.lastIndexOf(" ") + 1), line);
   }
 
   /** Undefined if it is missing or empty, or has a line that is not modelled. */
@@ -30,7 +34,7 @@ export class ObjectGroups {
     const names = new Set(words.filter((_word, at) => /group$|^time-range$/u.test(words[at - 1] ?? "")));
     const lines: string[] = [];
     for (const name of names) {
-      const own = [...this.#definitions].flatMap(([header, all]) => (header.endsWith(` ${name}`) ? all : []));
+      const own = this.#byName.get(name) ?? [];
       for (const line of own) if (line.startsWith("group-object ")) names.add(line.slice("group-object ".length));
       lines.push(...own);
     }

@@ -47,8 +47,10 @@ function ownChange(sides: PolicySides, { filter, paths }: Edit, users: readonly 
   const diagramOn = (side: Side): Diagram => policies[side].filters.diagramOf(filter);
   const difference = compareRoutes(sides.conditions, sides.versionsOf(filter, families), diagramOn);
   const event = existenceEvent(onSides((side) => policies[side].filters.has(filter.id)));
-  const usedBy = [...new Set(policies.after.filters.usersOf(filter.id).map(userText))];
+  const strays = sides.strayUsesOf(filter);
+  const usedBy = [...new Set([...policies.after.filters.usersOf(filter.id).map(userText), ...strays])];
   const forPackets = sides.endUsers(filter).some((text) => PACKET_LINE.test(text));
+  const hasOtherUses = forPackets || strays.length > 0;
   return {
     ...(forPackets && difference.verdict !== "same" ? unknownDifference(["policy routing and NAT"]) : difference),
     kind: filter.source.kind,
@@ -56,23 +58,24 @@ function ownChange(sides: PolicySides, { filter, paths }: Edit, users: readonly 
     usedBy,
     event,
     paths,
-    isCovered: users.length > 0 && !forPackets,
-    isIdle: users.length === 0 && !forPackets && (usedBy.length === 0 || event !== undefined),
+    isCovered: users.length > 0 && !hasOtherUses,
+    isIdle: users.length === 0 && !hasOtherUses && (usedBy.length === 0 || event !== undefined),
   };
 }
 
-/** Undefined unless it exists on both sides, and its filters may differ. A new or lost session is no effect of a filter. */
+/** Undefined unless its filters may differ. A new or lost session, or a new line, is no effect of a filter. */
 function userOf(sides: PolicySides, channel: Channel, changed: readonly PolicyLine[]): ChannelUser | undefined {
   const { conditions, policies } = sides;
   const { peer, direction } = channel;
   const gates = onSides((side) => channel.gateIn(policies[side]));
   const all = SIDES.flatMap((side) => filtersOf(gates[side]));
   const edits = sides.editsBehind(all);
-  const isRebound = gateText(gates.before) !== gateText(gates.after);
+  const further = onSides((side) => (peer ? furtherAt(policies[side], peer) : []));
+  const isRebound = gateText(gates.before) !== gateText(gates.after) || further.before.join() !== further.after.join();
   if (edits.length === 0 && !isRebound) return undefined;
   const isKept = SIDES.every((side) => (peer ? policies[side].isUp(peer) : Array.isArray(gates[side])));
-  if (!isKept || (peer === undefined && PACKET_LINE.test(nestedText(channel.line)))) return undefined;
-  const further = onSides((side) => (peer ? furtherAt(policies[side], peer) : []));
+  const isDetached = peer === undefined && gates.after === undefined && sides.keepsBlockOf(channel.line);
+  if (!(isKept || isDetached) || (peer === undefined && PACKET_LINE.test(nestedText(channel.line)))) return undefined;
   const deciding = isRebound ? changed.filter((line) => decidesGate(line, direction)) : [];
   return {
     session: peer && direction && sessionOf(peer, direction),
@@ -84,6 +87,7 @@ function userOf(sides: PolicySides, channel: Channel, changed: readonly PolicyLi
       const own = policies[side].filters.diagramOfGate(gates[side] ?? "closed");
       return further[side].reduce((gate, line) => conditions.diagrams.series(gate, conditions.unmodelled(line)), own);
     },
+    doubt: isDetached ? `the removal of ${channel.name}` : undefined,
     ownPaths: deciding.map(({ line }) => pathOf(line)),
     filterPaths: () => edits.flatMap(({ paths }) => paths),
     edits,

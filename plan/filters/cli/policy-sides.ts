@@ -2,6 +2,7 @@
 import { statementsIn } from "../../../codec/cli/statements.ts";
 import { appendTo, getOrCreate, groupBy } from "../../../model/grouped.ts";
 import type { InstancePath } from "../../../model/path.ts";
+import { type DataTree, findNode } from "../../../model/tree.ts";
 import { type PlacedLine, allLines, linesFrom, nestedText, pathOf, shownLine } from "../../cli/placed-lines.ts";
 import { Filters } from "../../cli/policy/filters.ts";
 import type { FilterName, PolicyLine, PolicyReader } from "../../cli/policy/policy-lines.ts";
@@ -23,6 +24,7 @@ export interface Edit {
 
 const MISSING_POLICY = /^bgp missing-policy .*action deny/u;
 const DEFINITION = /^(?!no )(?:\S+ ){0,2}(?:route-map|\S+-list) /u;
+const STRAY_USE = /(?<=(?: map|(?<!class|policy|access|crypto|^route)-map|(?<!service|peer)-policy| gateway) )(\S+)/gu;
 /** A map of such a line selects packets, not routes. */
 export const PACKET_LINE: RegExp = /(?:^| )(?:policy route-map|nat) /u;
 const ROUTING_LINE = /^(?:(?:ipv6 )?router|vrf|ip vrf) |^ip(?:v6)? (?:protocol|nht) /u;
@@ -35,11 +37,15 @@ export class PolicySides {
   readonly edits: readonly Edit[];
   /** For each filter, the edits that may change its result. */
   readonly #editsBehind = new Map<string, Edit[]>();
+  readonly #after: DataTree;
   readonly #purposes = new Map<string, Purpose>();
+  /** The lines that seem to name a filter, but are not among the profile's `uses`, by that name. */
+  readonly #strayUses: ReadonlyMap<string, readonly string[]>;
 
   constructor(change: CliChange, reader: PolicyReader) {
     const { platform, root, trees } = change;
     const { conditions } = this;
+    this.#after = trees.after;
     const lines = onSides((side) => exactLines(platform, reader.readConfiguration(root, trees[side])));
     const rules = new Map<string, Diagram>();
     this.policies = onSides((side) => {
@@ -53,6 +59,7 @@ export class PolicySides {
       });
       return new RoutingPolicy(reader.source.peers, new Filters(conditions.diagrams, meaning), lines[side]);
     });
+    this.#strayUses = strayUses(change, reader);
     this.changed = changedPolicyLines(lines.before, lines.after);
     this.edits = groupBy(this.changed, ({ part }) => part?.filter.id ?? "").flatMap((own) => {
       const filter = own[0].part?.filter;
@@ -64,6 +71,11 @@ export class PolicySides {
 
   editsBehind(filters: readonly FilterName[]): readonly Edit[] {
     return [...new Set(filters.flatMap(({ id }) => this.#editsBehind.get(id) ?? []))];
+  }
+
+  /** The block or peer around the line exists after the change. */
+  keepsBlockOf(line: PlacedLine): boolean {
+    return line.above.length === 0 || findNode(this.#after, pathOf(line).slice(0, -1)) !== undefined;
   }
 
   /** A prefix list has its own IP version. A map has those of its clauses, and those of its users. */
@@ -84,6 +96,12 @@ export class PolicySides {
     });
   }
 
+  /** Of the filter, and of those that use it. */
+  strayUsesOf(filter: FilterName): readonly string[] {
+    const names = Array.from(this.#dependents(filter), (id) => id.slice(id.lastIndexOf(" ") + 1));
+    return names.flatMap((name) => this.#strayUses.get(name) ?? []);
+  }
+
   /** The lines outside all filters that use it, directly or not. */
   endUsers(filter: FilterName): readonly string[] {
     const filters = [...this.#dependents(filter)];
@@ -96,6 +114,19 @@ export class PolicySides {
     const { before, after } = this.policies;
     return before.filters.withDependents([id]).union(after.filters.withDependents([id]));
   }
+}
+
+function strayUses({ root, trees }: CliChange, reader: PolicyReader): ReadonlyMap<string, readonly string[]> {
+  const uses = new Map<string, string[]>();
+  for (const line of allLines(root, trees.after.roots)) {
+    const text = shownLine(line);
+    const names = Array.from(text.matchAll(STRAY_USE), ([, name = ""]) => name);
+    if (names.length === 0 || line.pattern.has.inline !== undefined || /^(?:description|remark) /u.test(text)) continue;
+    const known = reader.read(line);
+    const explained = [known?.part?.filter, known?.unnumberedIn, ...(known?.uses ?? [])].map((each) => each?.name);
+    for (const name of names) if (!explained.includes(name)) appendTo(uses, name, nestedText(line));
+  }
+  return uses;
 }
 
 function missingPolicyLine({ root, trees }: CliChange, side: Side): string | undefined {

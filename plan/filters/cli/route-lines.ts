@@ -1,11 +1,13 @@
 /** Prepares the policy lines of a configuration for an exact comparison, which needs more than the order of commands does. */
 import type { PolicySource } from "../../../codec/cli/policy-source.ts";
 import type { FilterName, PeerFact, PolicyLine } from "../../cli/policy/policy-lines.ts";
+import { groupBy } from "../../../model/grouped.ts";
 import { type PlacedLine, nestedText } from "../../cli/placed-lines.ts";
 import type { Attribute } from "../conditions.ts";
 import type { Platform } from "./platforms.ts";
 
 const ENTRY = /(?: (?<seq>\d+))? (?<action>permit|deny) +(?<rule>.*)$/u;
+const IN_BLOCK = String.raw`(?<name>\S+) (?:> )?(?:\d+ )?(?<action>permit|deny) `;
 const NO_CLAUSE = /^(?:description\b|remark\b|!)/u;
 
 /** The settings of one attribute may have several keywords. */
@@ -18,14 +20,15 @@ const ATTRIBUTES: readonly (readonly [RegExp, Attribute])[] = [
 
 /**
  * The order of commands needs only the lines that a router prints. A file that a person wrote may also have list entries
- * without a number, and FRR's lists under their earlier `ip` keyword.
+ * without a number or in a block, and FRR's lists under their earlier `ip` keyword.
  */
 export function lenientSource(source: PolicySource): PolicySource {
   const filters = source.filters.map((filter) => ({
     ...filter,
     entry: filter.entry
       .replace(String.raw` seq (?<seq>\d+)`, String.raw`(?: seq \d+)?`)
-      .replace(/^\^bgp /u, "^(?:bgp|ip) "),
+      .replace(/^\^bgp /u, "^(?:bgp|ip) ")
+      .replace(String.raw`(?<name>\S+) (?<action>permit|deny) `, filter.clauses ? "$&" : IN_BLOCK),
   }));
   return { ...source, filters };
 }
@@ -38,7 +41,21 @@ export function exactLines(platform: Platform, lines: readonly PolicyLine[]): re
     const filter = line.unnumberedIn ?? (isStrange(line) ? line.part?.filter : undefined);
     return filter === undefined ? asClauses(withPrintedFamily(platform, line)) : [numbered(line, filter, places)];
   });
+  if (platform === "ios") return withJoinedMatches(exact);
   return platform === "eos" ? withEosInheritance(exact) : exact;
+}
+
+/** IOS joins the `match` lines of one type in an entry, and one of their lists must match. The first line gets them all. */
+function withJoinedMatches(lines: readonly PolicyLine[]): readonly PolicyLine[] {
+  const matches = lines.filter(({ part, uses }) => part?.role === "match" && uses[0]?.isVariant === false);
+  const joined = new Map<PolicyLine, PolicyLine>();
+  for (const [first, ...others] of groupBy(matches, ({ part, uses }) =>
+    [part?.filter.id, part?.seq, uses[0]?.source.kind].join(),
+  )) {
+    joined.set(first, { ...first, uses: [first, ...others].flatMap(({ uses }) => uses) });
+    for (const line of others) joined.set(line, { ...line, part: line.part && { ...line.part, role: undefined } });
+  }
+  return lines.map((line) => joined.get(line) ?? line);
 }
 
 /** A line of a list that is neither an entry, a remark nor the list's header. */

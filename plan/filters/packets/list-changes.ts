@@ -24,6 +24,8 @@ export interface EditedList extends ListName {
   readonly paths: readonly InstancePath[];
   /** The lines that name it and are no places, such as a class map. */
   readonly otherUses: readonly string[];
+  /** Such a line existed before the change too. */
+  readonly wasNamed: boolean;
 }
 
 export interface Place {
@@ -33,6 +35,8 @@ export interface Place {
   readonly names: Sides<string | undefined>;
   /** The changed nodes that attach or detach its lists. */
   readonly paths: readonly InstancePath[];
+  /** The interface did not exist, so nothing passed here. */
+  readonly isNew?: boolean | undefined;
   /** Why its lists alone do not tell what passes here. */
   readonly doubt?: string | undefined;
 }
@@ -69,7 +73,8 @@ export function listChanges(lists: AccessLists): readonly FilterChange[] {
     const names = { before: list.name, after: list.name };
     const difference = compareLists(conditions, lists, list.version, names);
     const isCovered = usedBy.length === 0 && moved.has(list);
-    const isIdle = event === "created" ? kept.length === 0 : event === "deleted" && usedBy.length === 0;
+    const isIdle =
+      event === "created" ? kept.length === 0 && !list.wasNamed : event === "deleted" && usedBy.length === 0;
     return [
       {
         ...difference,
@@ -85,16 +90,17 @@ export function listChanges(lists: AccessLists): readonly FilterChange[] {
   });
   const pairs = groupBy(
     places.filter((place) => !isKept(place)),
-    ({ version, names, doubt }) => JSON.stringify([version, names.before, names.after, doubt]),
+    ({ version, names, doubt, isNew }) => JSON.stringify([version, names.before, names.after, doubt, isNew]),
   );
   const attached = pairs.map((same): FilterChange => {
-    const [{ version, names, doubt }] = same;
+    const [{ version, names, doubt, isNew }] = same;
     return {
       ...(doubt === undefined ? compareLists(conditions, lists, version, names) : unknownDifference([doubt])),
       kind: kindOf(version),
       name: names.after ?? names.before ?? "",
       usedBy: labelsOf(same),
       event: attachmentEvent(names),
+      isIdle: isNew,
       paths: [...same.flatMap(({ paths }) => paths), ...editedAt(same[0]).flatMap(({ paths }) => paths)],
     };
   });

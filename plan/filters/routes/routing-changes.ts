@@ -25,6 +25,8 @@ export interface PolicyUser {
   /** Users with the same filters and the same `variant` have the same diagrams. */
   readonly variant: string;
   readonly diagramOn: (side: Side) => Diagram;
+  /** Why its diagrams do not tell what happens. */
+  readonly doubt?: string | undefined;
   /** The changed nodes of the user itself, and those of its filters. */
   readonly ownPaths: readonly InstancePath[];
   readonly filterPaths: () => readonly InstancePath[];
@@ -33,7 +35,7 @@ export interface PolicyUser {
 const PREFIX_FAMILY = /^(?:ip|vpn|vpn-ip)(?<version>v[46])(?: (?:multicast|labeled-unicast|vpn))?$/u;
 
 export function routingChanges(conditions: Conditions, users: readonly PolicyUser[]): readonly RoutingChange[] {
-  const same = groupBy(users, ({ session, versions, filters, variant }) =>
+  const same = groupBy(users, ({ session, versions, filters, variant, doubt }) =>
     JSON.stringify([
       session?.family,
       session?.direction,
@@ -41,6 +43,7 @@ export function routingChanges(conditions: Conditions, users: readonly PolicyUse
       namesOf(filters.before),
       namesOf(filters.after),
       variant,
+      doubt,
     ]),
   );
   return same.map((group) => {
@@ -76,7 +79,8 @@ export function versionOfFamily(family: string): IpVersion | undefined {
   return version === undefined ? undefined : version === "v4" ? "ipv4" : "ipv6";
 }
 
-function userDifference(conditions: Conditions, { session, versions = [], diagramOn }: PolicyUser): Difference {
+function userDifference(conditions: Conditions, { session, versions = [], diagramOn, doubt }: PolicyUser): Difference {
+  if (doubt !== undefined) return unknownDifference([doubt]);
   if (session === undefined) return compareRoutes(conditions, versions, diagramOn);
   const version = versionOfFamily(session.family);
   if (version !== undefined) return compareRoutes(conditions, [version], diagramOn);

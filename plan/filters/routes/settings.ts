@@ -3,7 +3,7 @@ import { Conditions } from "../conditions.ts";
 import { Diagrams, type Outcome } from "../diagrams.ts";
 
 /** These change an attribute, where other settings replace it. */
-const CUMULATIVE = /\b(?:additive|prepend|delete|exclude|replace|add|remove)\b| [+-]\w/u;
+const CUMULATIVE = /\b(?:additive|prepend|delete|exclude|replace|add|remove)\b| [+-]\w|^set extcommunity (?!none)/u;
 
 /** Between the line and the content of the list that it names. */
 const CONTENT = "\n";

@@ -191,6 +191,43 @@ test("a VLAN or VRF with the name of a list is no use of it", () => {
   expect(filter("10.0.0.1", "10.0.0.2")[0]).toBe("access list WEB, no use found");
 });
 
+describe("users that are no interfaces", () => {
+  const LIST = "access-list 10 permit 10.0.0.0 0.0.0.255\naccess-list 10 permit 10.0.1.0 0.0.0.255\n";
+  const first = (config, from, to) => editor(ios, config).changes(from, to).filters[0];
+
+  test("one of two communities that loses its list may open", () => {
+    const config = `${LIST}snmp-server community aaa RO 10\nsnmp-server community bbb RO 10\n`;
+    expect(first(config, "bbb RO 10", "bbb RO")).toMatchObject({ verdict: "unknown", mayOpen: true });
+  });
+
+  test("a new list counts if a line has named it before", () => {
+    const community = "snmp-server community aaa RO 10\n";
+    expect(first(community, /^/u, LIST)).toMatchObject({ verdict: "changed", isIdle: false });
+    expect(first("hostname a\n", /^/u, LIST + community)).toMatchObject({ isIdle: true });
+  });
+
+  test("a list on a new interface takes no traffic away", () => {
+    expect(first(LIST, /$/u, "interface Vlan5\n ip access-group 10 in\n")).toMatchObject({
+      event: "attached",
+      isIdle: true,
+    });
+  });
+
+  test("IPsec depends on the single entries, and an outgoing class tests the destination", () => {
+    const merged = [LIST, "access-list 10 permit 10.0.0.0 0.0.1.255\n"];
+    expect(first(LIST, ...merged).verdict).toBe("same");
+    expect(first(`${LIST}crypto map M 10 ipsec-isakmp\n match address 10\n`, ...merged).verdict).toBe("unknown");
+    expect(first(`${LIST}line vty 0 4\n access-class 10 out\n`, "10.0.1.0", "10.0.2.0").verdict).toBe("unknown");
+  });
+
+  test("an edited group that no list names is recorded", () => {
+    expect(first("object-group network G\n host 10.0.0.1\n", "10.0.0.1", "10.0.0.2")).toMatchObject({
+      name: "G",
+      isIdle: true,
+    });
+  });
+});
+
 test("the control plane of EOS has a list even without an attachment", () => {
   const config = "ip access-list CP\n   10 permit tcp any any eq ssh\nsystem control-plane\n   ip access-group CP in\n";
   const { filter } = editor(eos, config);

@@ -72,6 +72,12 @@ router bgp 64500
     expect(changes("64500:1 additive", "64500:3 additive").routing[0].verdict).toBe("changed");
   });
 
+  test("nor is a route target", async () => {
+    const map =
+      "route-map M permit 10\n set extcommunity rt 1:1\n on-match next\nroute-map M permit 20\n set extcommunity soo 1:2\n";
+    expect(editor(await cliModel("frr"), map).changes("1:1", "1:9").filters[0].verdict).toBe("changed");
+  });
+
   test("a match on a community that an earlier entry may have set is unknown", () => {
     const edit = ["20\n match ip address prefix-list OURS\n", "20\n match community LOW\n"];
     expect(routing(...edit)[0][1]).toContain("a match on community 64500:80 after an entry that changes it");
@@ -190,6 +196,56 @@ router bgp 64500
     const edit = [" neighbor 10.0.0.2 filter-list 1 in\n", " neighbor 10.0.0.2 inherit peer-policy EDGE\n"];
     expect(routing(...edit)[0][1]).toContain("Not modelled: inherit peer-policy EDGE");
   });
+});
+
+describe("other forms of IOS", async () => {
+  const ios = await cliModel("cisco-ios-cli");
+  const { changes, routing } = editor(
+    { ...ios, read: (text) => ios.read(text, true) },
+    `vrf definition A
+ address-family ipv4
+  import ipv4 unicast map LEAK
+ip prefix-list TEN seq 5 permit 10.0.0.0/8
+ip prefix-list ELEVEN seq 5 permit 11.0.0.0/8
+ip extcommunity-list standard E
+ 10 permit rt 1:1
+route-map LEAK permit 10
+ match tag 7
+route-map IN permit 10
+ match ip address prefix-list TEN
+route-map IN permit 20
+ match extcommunity E
+router ospf 1
+ distribute-list prefix TEN in
+router bgp 64500
+ neighbor 10.0.0.2 remote-as 64501
+ neighbor 10.0.0.2 route-map IN in
+ neighbor 10.0.0.3 remote-as 64501
+ neighbor 10.0.0.3 inherit peer-policy EDGE
+`,
+  );
+
+  test("a second match of the same type widens the entry", () => {
+    const [{ permits, denies }] = changes("list TEN\n", "list TEN\n match ip address prefix-list ELEVEN\n").routing;
+    expect([permits.map(({ example }) => example.prefix), denies]).toEqual([["11.0.0.0/8"], []]);
+  });
+
+  test("a list in a block has entries", () => {
+    expect(routing("rt 1:1", "rt 1:2")[0][1]).toContain("with extended community rt 1:2");
+  });
+
+  test("a map is in use if a line names it in a way that the profile does not know", () => {
+    expect(changes(" match tag 7\n", "").filters).toMatchObject([
+      { name: "LEAK", isIdle: false, isCovered: false, mayOpen: true },
+    ]);
+  });
+
+  test.each([" distribute-list prefix TEN in\n", " neighbor 10.0.0.3 inherit peer-policy EDGE\n"])(
+    "removing%smay open",
+    (line) => {
+      expect(changes(line, "").routing).toMatchObject([{ verdict: "unknown", mayOpen: true }]);
+    },
+  );
 });
 
 describe("EOS", async () => {
