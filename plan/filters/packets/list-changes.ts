@@ -125,8 +125,13 @@ function compareLists(
   const other = compareRules(conditions, version, withRule(old), withRule(next));
   const saysMore = (other.mayOpen && !usual.mayOpen) || (other.denies.length > 0 && usual.denies.length === 0);
   if (!saysMore && other.verdict !== "unknown") return usual;
-  const { permits, denies } = usual;
-  return { ...unknownDifference([possible.reason]), permits, denies, mayOpen: usual.mayOpen || other.mayOpen };
+  return {
+    ...usual,
+    verdict: "unknown",
+    unknown: [possible.reason],
+    mayOpen: usual.mayOpen || other.mayOpen,
+    fateOf: (sample) => (usual.fateOf(sample) === other.fateOf(sample) ? usual.fateOf(sample) : "unknown"),
+  };
 }
 
 function kindOf(version: IpVersion): string {
