@@ -61,6 +61,12 @@ export const SKIPS: readonly ListedSkip[] = [
   },
   {
     kind: "not available here",
+    reason: "needs other projects' configurations in TENURE_FILTER_CONFIGS",
+    files: ["test/vendors/filters-public.test.ts"],
+    holds: isUnset("TENURE_FILTER_CONFIGS"),
+  },
+  {
+    kind: "not available here",
     reason: "needs vendors' modules or recordings in TENURE_VENDOR_DIR or TENURE_DIALOGUE_DIR",
     files: ["test/vendors/*.test.ts"],
     // A folder may have only some vendors' files, but a mistyped path must not pass.

@@ -1,0 +1,51 @@
+/** The Linux kernel checks what the product says about random edits of access lists, with real packets. */
+import { expect, test } from "vitest";
+import { boundaryPackets } from "../support/filters/boundary-packets.ts";
+import { diceOf } from "../support/filters/dice.ts";
+import { Filters } from "../support/filters/filter-lines.ts";
+import { kernelActions, missingNftables } from "../support/filters/nftables.ts";
+import { fateFrom } from "../support/filters/packet-action.ts";
+import { packetRules } from "../support/filters/packet-rules.ts";
+import { answersFrom, claimsOf, contradictions } from "../support/filters/product-answer.ts";
+import { randomEdit } from "../support/filters/random-edits.ts";
+import { describePeer } from "../support/peer-suite.ts";
+import { runCount, testSeed } from "../support/seed.ts";
+
+const EDITS = runCount(13, 200);
+const PACKETS_OF_AN_EDIT = 500;
+
+function attachedRules(platform, family, { text, attached }) {
+  return packetRules(platform, family, new Filters(platform, text).get("access list", attached, family));
+}
+
+describePeer("nftables", missingNftables(), () => {
+  for (let at = 0; at < EDITS; at++) {
+    const number = Math.abs(testSeed()) * EDITS + at;
+    const dice = diceOf(number);
+    const { platform, family, edit, before, after } = randomEdit(dice, number);
+
+    test(`agrees on edit ${number}: ${platform}, ${family}, ${edit}`, async () => {
+      const texts = `${before.text}\nbecomes\n\n${after.text}`;
+      const answerFor = await answersFrom(platform, before.text);
+      const { filters } = await answerFor(after.text);
+      expect(filters, texts).toHaveLength(1);
+      const [change] = filters;
+      const claims = claimsOf(change);
+      const lists = [before, after].map((side) => attachedRules(platform, family, side));
+      const packets = [
+        ...claims.map(({ example }) => example),
+        ...boundaryPackets(dice, family, lists, PACKETS_OF_AN_EDIT),
+      ];
+
+      const fates = kernelActions(family, lists, packets).map((actions) => fateFrom(...actions));
+
+      expect(fates.slice(0, claims.length), texts).toEqual(claims.map(({ fate }) => fate));
+      const faults = packets.flatMap((packet, id) =>
+        fates[id] === undefined ? [] : contradictions(change, packet, fates[id]),
+      );
+      expect(faults.slice(0, 3), texts).toEqual([]);
+      const undecided = packets.filter((packet, id) => fates[id] !== undefined && change.fateOf(packet) === "unknown");
+      expect(undecided.slice(0, 3), texts).toEqual([]);
+    });
+  }
+});

@@ -1,0 +1,86 @@
+/** Checks the product's answer for an edit against first-match evaluation of single packets and routes. */
+import { familyOf } from "./addresses.ts";
+import { boundaryPackets } from "./boundary-packets.ts";
+import { boundaryRoutes } from "./boundary-routes.ts";
+import { fateFrom, packetAction } from "./packet-action.ts";
+import { packetRules } from "./packet-rules.ts";
+import { claimsOf, contradictions } from "./product-answer.ts";
+import { chainAction, routeAction } from "./route-action.ts";
+import { sessionFilters } from "./session-filters.ts";
+
+const SAMPLES = 200;
+
+const familyOfSample = (sample) => familyOf(sample.prefix ?? sample.source);
+
+/** `fateOf` is the reference. It returns undefined for a sample that it does not understand. */
+function check(change, samples, fateOf) {
+  const fates = samples.map((sample) => fateOf(sample));
+  const claims = (change === undefined ? [] : claimsOf(change)).map((claim) => ({
+    ...claim,
+    real: fateOf(claim.example),
+  }));
+  const faultsAt = (sample, fate) => {
+    if (change !== undefined) return contradictions(change, sample, fate);
+    return fate === "same" ? [] : [`${JSON.stringify(sample)} is ${fate}, but nothing is reported`];
+  };
+  const wrongClaims = claims.filter(({ real, fate }) => real !== undefined && real !== fate);
+  const faults = [
+    ...wrongClaims.map(
+      ({ example, text, real, fate }) => `${text}: ${JSON.stringify(example)} is ${real}, not ${fate}`,
+    ),
+    ...samples.flatMap((sample, at) => (fates[at] === undefined ? [] : faultsAt(sample, fates[at]))),
+  ];
+  return { faults, isComplete: [...fates, ...claims.map(({ real }) => real)].every(Boolean) };
+}
+
+/** A route map has no family of its own, so it gets routes of the families that it names. */
+function familiesOf(filter) {
+  if (filter.kind !== "route map") return [filter.family];
+  const clauses = filter.entries.flatMap((entry) => entry.clauses);
+  const named = new Set(clauses.map(({ text }) => /^match (ip|ipv6) address/u.exec(text)?.[1]).filter(Boolean));
+  return named.size === 0 ? ["ipv4"] : [...named].map((word) => (word === "ip" ? "ipv4" : word));
+}
+
+function checkFilter(dice, versions, filter, answer) {
+  const { platform } = versions[0];
+  const kind = filter.kind.replaceAll(/\W/gu, " ");
+  const change = answer.filters.find(
+    (each) => each.name === filter.name && each.kind.replaceAll(/\W/gu, " ").endsWith(kind),
+  );
+  const routeFate = (route) => fateFrom(...versions.map((filters) => routeAction(filters, filter, route)));
+  if (filter.kind !== "access list" || platform === "frr") {
+    const routes = familiesOf(filter).flatMap((family) => boundaryRoutes(dice, family, versions, filter, SAMPLES));
+    return check(change, routes, routeFate);
+  }
+  const lists = versions.map((filters) =>
+    packetRules(platform, filter.family, filters.get(filter.kind, filter.name, filter.family)),
+  );
+  const packetFate = (packet) => fateFrom(...lists.map((rules) => packetAction(rules, packet)));
+  const packets = boundaryPackets(dice, filter.family, lists, SAMPLES);
+  return check(change, packets, (sample) => ("prefix" in sample ? routeFate(sample) : packetFate(sample)));
+}
+
+const isSameSession = (one, other) =>
+  ["peer", "vrf", "family", "direction"].every((field) => one[field] === other[field]);
+
+function checkSessions(dice, versions, filter, answer) {
+  const [before, after] = versions.map((filters) => sessionFilters(filters));
+  const routes = Object.groupBy(
+    ["ipv4", "ipv6"].flatMap((family) => boundaryRoutes(dice, family, versions, filter, SAMPLES)),
+    familyOfSample,
+  );
+  return before.flatMap((session, at) => {
+    const chains = [session.chain, after[at].chain];
+    const change = answer.routing.find(({ sessions }) => sessions.some((each) => isSameSession(each, session)));
+    if (change === undefined && chains.flat().length === 0) return [];
+    const fateOf = (route) => fateFrom(...versions.map((filters, side) => chainAction(filters, chains[side], route)));
+    const { faults } = check(change, routes[session.family], fateOf);
+    return faults.map((fault) => `${session.peer} ${session.direction}: ${fault}`);
+  });
+}
+
+/** `isComplete`: the reference understood every sample and example of the edited filter. */
+export function judgeEdit(dice, before, { filter, after }, answer) {
+  const { faults, isComplete } = checkFilter(dice, [before, after], filter, answer);
+  return { faults: [...faults, ...checkSessions(dice, [before, after], filter, answer)], isComplete };
+}

@@ -1,0 +1,101 @@
+/**
+ * What a filter does to one route: `deny`, or `permit` followed by the attributes that it sets.
+ * Undefined stands for "not understood".
+ */
+import { familyOf } from "./addresses.ts";
+import { listAction } from "./route-lists.ts";
+
+/** The action of a filter that is used but not defined, where it is established. */
+const MISSING = {
+  ios: { "route map": "deny", "prefix list": "permit", "access list": "permit" },
+  eos: { "route map": "permit" },
+  frr: {
+    "route map": "deny",
+    "prefix list": "deny",
+    "access list": "deny",
+    "as-path list": "deny",
+    "community list": "deny",
+  },
+};
+
+/** The lists that a match clause names. */
+export function listsOf(text) {
+  const [, ip, keyword, addressLists] =
+    /^match (ip|ipv6) address (prefix-list |access-list )?(?!prefix-len)(.+)$/u.exec(text) ?? [];
+  const [, attribute, names] =
+    /^match (as-path|(?:ext|large-)?community) (?!or-results|instances)(.+)(?<!exact-match| any)$/u.exec(text) ?? [];
+  if (attribute !== undefined) return { kind: `${attribute} list`, names: names.split(" ") };
+  if (ip === undefined) return undefined;
+  const kind = keyword === "prefix-list " ? "prefix list" : "access list";
+  return { kind, family: ip === "ip" ? "ipv4" : "ipv6", names: addressLists.split(" ") };
+}
+
+function holds(filters, { kind, family, names }, route) {
+  if (family !== undefined && family !== familyOf(route.prefix)) return filters.platform === "frr" ? false : undefined;
+  const actions = names.map((name) => routeAction(filters, { kind, family, name }, route));
+  if (actions.includes(undefined)) return undefined;
+  const needsAll = filters.platform === "eos" && family === undefined;
+  return needsAll ? !actions.includes("deny") : actions.includes("permit");
+}
+
+function matchesEntry(filters, { clauses }, route) {
+  const lists = clauses.filter(({ text }) => text.startsWith("match ")).map(({ text }) => listsOf(text));
+  const types = lists.filter(Boolean).map(({ kind, family }) => `${kind} ${family}`);
+  // A second clause of one type replaces the first on some platforms, and extends it on others.
+  if (new Set(types).size < types.length) return undefined;
+  const results = lists.map((each) => each && holds(filters, each, route));
+  if (results.includes(false)) return false;
+  return results.includes(undefined) ? undefined : true;
+}
+
+/** A later value replaces an earlier one, unless it adds to it. */
+function applySettings(settings, { clauses }) {
+  for (const { text } of clauses.filter((clause) => clause.text.startsWith("set "))) {
+    const [attribute] = /^set (?:(?:ip|ipv6|as-path|extcommunity) )?(?:next-hop [a-z-]+|\S+)/u.exec(text);
+    const isRelative = / additive|prepend| [+-]\d/u.test(text);
+    settings.set(attribute, [...(isRelative ? (settings.get(attribute) ?? []) : []), text]);
+  }
+}
+
+/** The lowest sequence number at which evaluation goes on. Undefined if it ends here. */
+function nextOrder({ order, clauses }) {
+  const jump = clauses.find(({ text }) => /^(?:continue|on-match)/u.test(text));
+  return jump && Number(jump.text.match(/\d+/u)?.[0] ?? order + 1);
+}
+
+const permitWith = (settings) => ["permit", ...[...settings.values()].flat().sort()].join("; ");
+
+function mapAction(filters, map, route) {
+  const settings = new Map();
+  let first = 0;
+  for (const entry of map.entries) {
+    if (entry.order < first) continue;
+    const readsOwnSettings =
+      [...settings.keys()].some((key) => /comm|as-path/u.test(key)) &&
+      entry.clauses.some(({ text }) => /^match .*(?:community|as-path)/u.test(text));
+    const matches = readsOwnSettings ? undefined : matchesEntry(filters, entry, route);
+    if (matches === false) continue;
+    if (matches === undefined || entry.clauses.some(({ text }) => /^(?:call|sub-route-map)/u.test(text)))
+      return undefined;
+    if (entry.action === "deny") return "deny";
+    applySettings(settings, entry);
+    first = nextOrder(entry);
+    if (first === undefined) return permitWith(settings);
+    if (filters.platform !== "frr" && !map.entries.some(({ order }) => order === first)) return undefined;
+  }
+  // The platforms and their releases differ on a route that matches nothing after a jump.
+  return first === 0 ? "deny" : undefined;
+}
+
+export function routeAction(filters, { kind, family, name }, route) {
+  const filter = filters.get(kind, name, family);
+  if (filter === undefined) return MISSING[filters.platform][kind];
+  return kind === "route map" ? mapAction(filters, filter, route) : listAction(filters.platform, filter, route);
+}
+
+/** The route must pass each of the filters. Only one of them is a route map. */
+export function chainAction(filters, chain, route) {
+  const actions = chain.map((filter) => routeAction(filters, filter, route));
+  if (actions.includes("deny")) return "deny";
+  return actions.includes(undefined) ? undefined : (actions.find((action) => action !== "permit") ?? "permit");
+}
