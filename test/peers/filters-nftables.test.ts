@@ -8,6 +8,7 @@ import { fateFrom } from "../support/filters/packet-action.ts";
 import { packetRules } from "../support/filters/packet-rules.ts";
 import { answersFrom, claimsOf, contradictions } from "../support/filters/product-answer.ts";
 import { randomEdit } from "../support/filters/random-edits.ts";
+import { packetTest } from "../support/filters/traffic-text.ts";
 import { describePeer } from "../support/peer-suite.ts";
 import { runCount, testSeed } from "../support/seed.ts";
 
@@ -16,6 +17,20 @@ const PACKETS_OF_AN_EDIT = 500;
 
 function attachedRules(platform, family, { text, attached }) {
   return packetRules(platform, family, new Filters(platform, text).get("access list", attached, family));
+}
+
+/** A packet must be in the text of an item with its fate, and in no other. */
+function misdescribed(change, packets, fates) {
+  const items = claimsOf(change).map(({ text, fate }) => ({ text, fate, includes: packetTest(text) }));
+  const isWhole = !change.isAbridged && items.every(({ includes }) => includes !== undefined);
+  return packets.flatMap((packet, id) => {
+    const fate = fates[id];
+    if (fate === undefined) return [];
+    const including = items.filter(({ includes }) => includes?.(packet));
+    const isMissing = isWhole && fate !== "same" && including.length === 0;
+    const texts = isMissing ? ["no item"] : including.filter((item) => item.fate !== fate).map(({ text }) => text);
+    return texts.map((text) => `${JSON.stringify(packet)} is ${fate}, but in ${text}`);
+  });
 }
 
 describePeer("nftables", missingNftables(), () => {
@@ -44,6 +59,7 @@ describePeer("nftables", missingNftables(), () => {
         fates[id] === undefined ? [] : contradictions(change, packet, fates[id]),
       );
       expect(faults.slice(0, 3), texts).toEqual([]);
+      expect(misdescribed(change, packets, fates).slice(0, 3), texts).toEqual([]);
       const undecided = packets.filter((packet, id) => fates[id] !== undefined && change.fateOf(packet) === "unknown");
       expect(undecided.slice(0, 3), texts).toEqual([]);
     });

@@ -1,16 +1,14 @@
 /** Checks the product's answer for an edit against first-match evaluation of single packets and routes. */
-import { familyOf } from "./addresses.ts";
 import { boundaryPackets } from "./boundary-packets.ts";
 import { boundaryRoutes } from "./boundary-routes.ts";
 import { fateFrom, packetAction } from "./packet-action.ts";
 import { packetRules } from "./packet-rules.ts";
 import { claimsOf, contradictions } from "./product-answer.ts";
+import { remembered } from "./remembered.ts";
 import { chainAction, routeAction } from "./route-action.ts";
 import { sessionFilters } from "./session-filters.ts";
 
 const SAMPLES = 200;
-
-const familyOfSample = (sample) => familyOf(sample.prefix ?? sample.source);
 
 /** `fateOf` is the reference. It returns undefined for a sample that it does not understand. */
 function check(change, samples, fateOf) {
@@ -41,6 +39,12 @@ function familiesOf(filter) {
   return named.size === 0 ? ["ipv4"] : [...named].map((word) => (word === "ip" ? "ipv4" : word));
 }
 
+/** An IOS access list that only a routing policy uses is reported as a filter of routes. */
+function isAboutRoutes(change) {
+  const packet = { protocol: 0, source: "192.0.2.1", destination: "192.0.2.2" };
+  return change?.fateOf(packet) === "unknown" && change.fateOf({ prefix: "192.0.2.0/24" }) !== "unknown";
+}
+
 function checkFilter(dice, versions, filter, answer) {
   const { platform } = versions[0];
   const kind = filter.kind.replaceAll(/\W/gu, " ");
@@ -48,7 +52,7 @@ function checkFilter(dice, versions, filter, answer) {
     (each) => each.name === filter.name && each.kind.replaceAll(/\W/gu, " ").endsWith(kind),
   );
   const routeFate = (route) => fateFrom(...versions.map((filters) => routeAction(filters, filter, route)));
-  if (filter.kind !== "access list" || platform === "frr") {
+  if (filter.kind !== "access list" || platform === "frr" || isAboutRoutes(change)) {
     const routes = familiesOf(filter).flatMap((family) => boundaryRoutes(dice, family, versions, filter, SAMPLES));
     return check(change, routes, routeFate);
   }
@@ -56,26 +60,23 @@ function checkFilter(dice, versions, filter, answer) {
     packetRules(platform, filter.family, filters.get(filter.kind, filter.name, filter.family)),
   );
   const packetFate = (packet) => fateFrom(...lists.map((rules) => packetAction(rules, packet)));
-  const packets = boundaryPackets(dice, filter.family, lists, SAMPLES);
-  return check(change, packets, (sample) => ("prefix" in sample ? routeFate(sample) : packetFate(sample)));
+  return check(change, boundaryPackets(dice, filter.family, lists, SAMPLES), packetFate);
 }
 
 const isSameSession = (one, other) =>
   ["peer", "vrf", "family", "direction"].every((field) => one[field] === other[field]);
 
 function checkSessions(dice, versions, filter, answer) {
-  const [before, after] = versions.map((filters) => sessionFilters(filters));
-  const routes = Object.groupBy(
-    ["ipv4", "ipv6"].flatMap((family) => boundaryRoutes(dice, family, versions, filter, SAMPLES)),
-    familyOfSample,
-  );
-  return before.flatMap((session, at) => {
-    const chains = [session.chain, after[at].chain];
-    const change = answer.routing.find(({ sessions }) => sessions.some((each) => isSameSession(each, session)));
-    if (change === undefined && chains.flat().length === 0) return [];
-    const fateOf = (route) => fateFrom(...versions.map((filters, side) => chainAction(filters, chains[side], route)));
-    const { faults } = check(change, routes[session.family], fateOf);
-    return faults.map((fault) => `${session.peer} ${session.direction}: ${fault}`);
+  const routesOf = remembered((family) => boundaryRoutes(dice, family, versions, filter, SAMPLES));
+  const sessions = sessionFilters(versions[0]).map((session) => ({
+    ...session,
+    at: answer.routing.findIndex((change) => change.sessions.some((each) => isSameSession(each, session))),
+  }));
+  const filtered = sessions.filter(({ chain, at }) => chain.length > 0 || at >= 0);
+  const alike = Map.groupBy(filtered, ({ chain, family, at }) => JSON.stringify([chain, family, at]));
+  return [...alike.values()].flatMap(([{ peer, direction, chain, family, at }]) => {
+    const fateOf = (route) => fateFrom(...versions.map((filters) => chainAction(filters, chain, route)));
+    return check(answer.routing[at], routesOf(family), fateOf).faults.map((fault) => `${peer} ${direction}: ${fault}`);
   });
 }
 

@@ -1,4 +1,4 @@
-/** What the product says about two configuration texts. It reads them as `tenure compare` does. */
+/** What the product says about two configuration texts. It reads both as `tenure compare` reads the observed file. */
 import { readSaved } from "../../../client/cli/offline/data-file.ts";
 import { filterChanges } from "../../../services/filters/filter-changes.ts";
 import { cliModel } from "../cli/dialects.ts";

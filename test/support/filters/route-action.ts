@@ -4,6 +4,7 @@
  */
 import { familyOf } from "./addresses.ts";
 import { listAction } from "./route-lists.ts";
+import { remembered } from "./remembered.ts";
 
 /** The action of a filter that is used but not defined, where it is established. */
 const MISSING = {
@@ -19,7 +20,7 @@ const MISSING = {
 };
 
 /** The lists that a match clause names. */
-export function listsOf(text) {
+export const listsOf = remembered((text) => {
   const [, ip, keyword, addressLists] =
     /^match (ip|ipv6) address (prefix-list |access-list )?(?!prefix-len)(.+)$/u.exec(text) ?? [];
   const [, attribute, names] =
@@ -28,7 +29,7 @@ export function listsOf(text) {
   if (ip === undefined) return undefined;
   const kind = keyword === "prefix-list " ? "prefix list" : "access list";
   return { kind, family: ip === "ip" ? "ipv4" : "ipv6", names: addressLists.split(" ") };
-}
+});
 
 function holds(filters, { kind, family, names }, route) {
   if (family !== undefined && family !== familyOf(route.prefix)) return filters.platform === "frr" ? false : undefined;

@@ -2,6 +2,7 @@
 import { BITS, formatAddress, isInBlock, ones, parsePrefix } from "./addresses.ts";
 import { packetAction } from "./packet-action.ts";
 import { packetRules } from "./packet-rules.ts";
+import { remembered } from "./remembered.ts";
 
 const ATTRIBUTES = {
   "community list": "communities",
@@ -10,14 +11,14 @@ const ATTRIBUTES = {
 };
 
 /** The prefix of an entry, and the shortest and longest length that it matches. */
-export function parseRange(rule, family) {
+export const parseRange = remembered((rule, family) => {
   const text = rule.replace(/^any$/u, family === "ipv4" ? "0.0.0.0/0 le 32" : "::/0 le 128");
   const prefix = parsePrefix(text.split(" ")[0]);
   if (prefix === undefined || !/^\S+(?: (?:ge|le|eq) \d+)*$/u.test(text)) return undefined;
   const [ge, le, eq] = ["ge", "le", "eq"].map((word) => text.match(new RegExp(` ${word} (\\d+)`, "u"))?.[1]);
   const longest = le ?? eq ?? (ge === undefined ? prefix.length : BITS[family]);
   return { ...prefix, shortest: Number(ge ?? eq ?? prefix.length), longest: Number(longest) };
-}
+});
 
 function isInRange(range, route) {
   if (range === undefined) return undefined;
