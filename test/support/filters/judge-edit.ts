@@ -1,4 +1,5 @@
 /** Checks the product's answer for an edit against first-match evaluation of single packets and routes. */
+import { parseAddress } from "./addresses.ts";
 import { boundaryPackets } from "./boundary-packets.ts";
 import { boundaryRoutes } from "./boundary-routes.ts";
 import { fateFrom, packetAction } from "./packet-action.ts";
@@ -35,15 +36,14 @@ function check(change, samples, fateOf) {
 function familiesOf(filter) {
   if (filter.kind !== "route map") return [filter.family];
   const clauses = filter.entries.flatMap((entry) => entry.clauses);
-  const named = new Set(clauses.map(({ text }) => /^match (ip|ipv6) address/u.exec(text)?.[1]).filter(Boolean));
+  const named = new Set(
+    clauses.map(({ text }) => /^(?:match|set) (ip|ipv6) (?:address|next-hop)/u.exec(text)?.[1]).filter(Boolean),
+  );
   return named.size === 0 ? ["ipv4"] : [...named].map((word) => (word === "ip" ? "ipv4" : word));
 }
 
 /** An IOS access list that only a routing policy uses is reported as a filter of routes. */
-function isAboutRoutes(change) {
-  const packet = { protocol: 0, source: "192.0.2.1", destination: "192.0.2.2" };
-  return change?.fateOf(packet) === "unknown" && change.fateOf({ prefix: "192.0.2.0/24" }) !== "unknown";
-}
+const isAboutRoutes = (change) => change?.kind === "access-list";
 
 function checkFilter(dice, versions, filter, answer) {
   const { platform } = versions[0];
@@ -63,8 +63,10 @@ function checkFilter(dice, versions, filter, answer) {
   return check(change, boundaryPackets(dice, filter.family, lists, SAMPLES), packetFate);
 }
 
-const isSameSession = (one, other) =>
-  ["peer", "vrf", "family", "direction"].every((field) => one[field] === other[field]);
+function isSameSession(one, other) {
+  const isSameChannel = ["vrf", "family", "direction"].every((field) => one[field] === other[field]);
+  return isSameChannel && parseAddress(one.peer) === parseAddress(other.peer);
+}
 
 function checkSessions(dice, versions, filter, answer) {
   const routesOf = remembered((family) => boundaryRoutes(dice, family, versions, filter, SAMPLES));

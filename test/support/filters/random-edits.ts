@@ -80,7 +80,8 @@ const EDITS = [
 /** Consecutive numbers take the styles and the edits in turn. */
 export function randomEdit(dice, number) {
   const style = STYLES[number % STYLES.length];
-  const edit = EDITS[number % EDITS.length];
+  const hasNumbers = style.header !== undefined && !style.isUnnumbered;
+  const edit = EDITS[number % EDITS.length].replace("renumber", hasNumbers ? "renumber" : "move");
   const [name, otherName] = style.names ?? ["EDGE", "EDGE-2"];
   const entries = randomList(dice, style);
   const edited = editedList(dice, style, entries, edit in ENTRY_EDITS ? edit : "change");
@@ -97,5 +98,6 @@ export function randomEdit(dice, number) {
     ),
   };
   const [before, after] = pairs[edit] ?? [inUse, configuration(style, { [name]: edited }, name)];
+  if (before.text === after.text) return randomEdit(dice, number);
   return { platform: style.platform, family: style.family, edit, before, after };
 }

@@ -50,8 +50,10 @@ function matchesEntry(filters, { clauses }, route) {
 }
 
 /** A later value replaces an earlier one, unless it adds to it. */
-function applySettings(settings, { clauses }) {
+function applySettings(settings, { clauses }, route) {
+  const otherFamily = familyOf(route.prefix) === "ipv4" ? "set ipv6 next-hop" : "set ip next-hop";
   for (const { text } of clauses.filter((clause) => clause.text.startsWith("set "))) {
+    if (text.startsWith(otherFamily)) continue;
     const [attribute] = /^set (?:(?:ip|ipv6|as-path|extcommunity) )?(?:next-hop [a-z-]+|\S+)/u.exec(text);
     const isRelative = / additive|prepend| [+-]\d/u.test(text);
     settings.set(attribute, [...(isRelative ? (settings.get(attribute) ?? []) : []), text]);
@@ -79,7 +81,7 @@ function mapAction(filters, map, route) {
     if (matches === undefined || entry.clauses.some(({ text }) => /^(?:call|sub-route-map)/u.test(text)))
       return undefined;
     if (entry.action === "deny") return "deny";
-    applySettings(settings, entry);
+    applySettings(settings, entry, route);
     first = nextOrder(entry);
     if (first === undefined) return permitWith(settings);
     if (filters.platform !== "frr" && !map.entries.some(({ order }) => order === first)) return undefined;

@@ -16,7 +16,7 @@ function neighborLines(lines) {
   let scope;
   for (const line of lines) {
     const text = line.trim();
-    const [, peer, setting] = /^neighbor (\S+) (.+)$/u.exec(text) ?? [];
+    const [, no, peer, setting] = /^(no )?neighbor (\S+) (.+)$/u.exec(text) ?? [];
     const vrf = /\bvrf (\S+)$/u.exec(text)?.[1];
     if (text.startsWith("router ")) scope = text.startsWith("router bgp ") ? { vrf, outerVrf: vrf } : undefined;
     else if (scope === undefined) continue;
@@ -28,7 +28,7 @@ function neighborLines(lines) {
         family: text.replaceAll(/^address-family | unicast| vrf \S+/gu, ""),
       };
     else if (text === "exit-address-family") scope = { vrf: scope.outerVrf, outerVrf: scope.outerVrf };
-    else if (peer !== undefined) found.push({ ...scope, peer, setting });
+    else if (peer !== undefined) found.push({ ...scope, peer, setting: `${no ?? ""}${setting}` });
   }
   return found;
 }
@@ -42,9 +42,15 @@ function chainOf(platform, lines, family, direction) {
   return [...names].map(([kind, name]) => ({ kind, name, family: /prefix|access/u.test(kind) ? family : "ipv4" }));
 }
 
-/** Only peers with an address, in the family of that address. Peers with templates are left out. */
+function isActive(lines, family, isByDefault) {
+  const last = lines.findLast((line) => (line.family ?? "ipv4") === family && /^(?:no )?activate$/u.test(line.setting));
+  return last === undefined ? isByDefault && family === "ipv4" : last.setting === "activate";
+}
+
+/** Only active peers with an address, in the family of that address. Peers with templates are left out. */
 export function sessionFilters({ platform, lines }) {
   const all = neighborLines(lines);
+  const isActiveByDefault = !lines.some((line) => line.includes("no bgp default ipv4-unicast"));
   const peers = Map.groupBy(
     all.filter(({ peer }) => isIP(peer) !== 0),
     ({ peer, vrf }) => `${peer} ${vrf}`,
@@ -57,6 +63,7 @@ export function sessionFilters({ platform, lines }) {
       (line) => line.peer === group && (line.vrf === vrf || (platform === "eos" && !line.vrf)),
     );
     const family = familyOf(peer);
+    if (!isActive([...inherited, ...own], family, isActiveByDefault)) return [];
     return ["in", "out"].map((direction) => {
       const chain = chainOf(platform, [...inherited, ...own], family, direction);
       return { peer, vrf, family, direction, chain };
