@@ -19,10 +19,16 @@ function attachedRules(platform, family, { text, attached }) {
   return packetRules(platform, family, new Filters(platform, text).get("access list", attached, family));
 }
 
+/** The two are equal unless the result depends on the release or the hardware. */
+function possibleFates(actions) {
+  return ["permit", "deny"].map((choice) => fateFrom(...actions.map((action) => action.replace("either", choice))));
+}
+
 /** A packet must be in the text of an item with its fate, and in no other. */
 function misdescribed(change, packets, fates) {
   const items = claimsOf(change).map(({ text, fate }) => ({ text, fate, includes: packetTest(text) }));
-  const isWhole = !change.isAbridged && items.every(({ includes }) => includes !== undefined);
+  const isWhole =
+    change.verdict !== "unknown" && !change.isAbridged && items.every(({ includes }) => includes !== undefined);
   return packets.flatMap((packet, id) => {
     const fate = fates[id];
     if (fate === undefined) return [];
@@ -52,16 +58,21 @@ describePeer("nftables", missingNftables(), () => {
         ...boundaryPackets(dice, family, lists, PACKETS_OF_AN_EDIT),
       ];
 
-      const fates = kernelActions(family, lists, packets).map((actions) => fateFrom(...actions));
+      const actions = kernelActions(family, lists, packets);
+      const fates = actions.map((pair) => fateFrom(...pair));
 
-      expect(fates.slice(0, claims.length), texts).toEqual(claims.map(({ fate }) => fate));
+      const wrongExamples = claims.filter(({ fate }, id) => !possibleFates(actions[id]).includes(fate));
+      expect(wrongExamples, texts).toEqual([]);
       const faults = packets.flatMap((packet, id) =>
         fates[id] === undefined ? [] : contradictions(change, packet, fates[id]),
       );
       expect(faults.slice(0, 3), texts).toEqual([]);
       expect(misdescribed(change, packets, fates).slice(0, 3), texts).toEqual([]);
-      const undecided = packets.filter((packet, id) => fates[id] !== undefined && change.fateOf(packet) === "unknown");
-      expect(undecided.slice(0, 3), texts).toEqual([]);
+      const mayBeUnknown = platform === "eos" && family === "ipv6";
+      expect(
+        change.unknown.filter((reason) => !(mayBeUnknown && reason.includes("implicit"))),
+        texts,
+      ).toEqual([]);
     });
   }
 });

@@ -38,6 +38,8 @@ function nftRule(family, chain, rule) {
     blockMatch(family, "saddr", rule.source),
     blockMatch(family, "daddr", rule.destination),
     rule.sourcePorts && portMatch("sport", rule.sourcePorts),
+    // Without a statement between them, nft 1.0.6 merges two tests with != into one test of both ports.
+    "counter",
     rule.destinationPorts && portMatch("dport", rule.destinationPorts),
     rule.icmpType !== undefined && `${words.icmp} type ${rule.icmpType}`,
     rule.icmpCode !== undefined && `${words.icmp} code ${rule.icmpCode}`,
