@@ -1,14 +1,14 @@
 /** The access lists of one IOS or EOS configuration, and the lines that use them. */
 import type { Pattern } from "../../../codec/cli/pattern.ts";
 import { STEP } from "../../../codec/cli/lists/entries.ts";
-import { ownText, statementsIn } from "../../../codec/cli/statements.ts";
+import { type Statement, ownText, statementsIn } from "../../../codec/cli/statements.ts";
 import { appendTo, getOrCreate } from "../../../model/grouped.ts";
 import { formatInstancePath } from "../../../model/path.ts";
 import { type DataTree, childrenIn } from "../../../model/tree.ts";
 import { type PlacedLine, blocksAround, linesFrom, nestedText, pathOf, shownLine } from "../../cli/placed-lines.ts";
 import type { IpVersion } from "../fields.ts";
 import { type ListName, listId } from "../packets/list-changes.ts";
-import { NEIGHBOR_DISCOVERY, type PacketRule, ruleForAll } from "../packets/packet-rules.ts";
+import { NEIGHBOR_DISCOVERY, type PacketRule, ruleForAll, unknownRules } from "../packets/packet-rules.ts";
 import { readAclEntry } from "./acl-entry.ts";
 import { DEFINITION, ObjectGroups } from "./object-groups.ts";
 import type { Platform } from "./platforms.ts";
@@ -25,6 +25,7 @@ export interface ListUse extends ListName {
 const LIST = /^(?:(?:ip|(?<ipv6>ipv6)) access-list (?:standard |extended )?(?<name>\S+)|access-list (?<number>\d+))$/u;
 /** Other numbers are lists of MAC addresses or other protocols. */
 const IP_NUMBER = /^(?:1?\d?\d|1[3-9]\d\d|2[0-6]\d\d)$/u;
+const MIXED = "the order of entries with and without sequence numbers";
 const NO_ENTRY = /^(?:remark\b|!|(?:counters|statistics) per-entry)/u;
 const NUMBERED = /^(?:(?:sequence )?(?<seq>\d+) +)?(?<rule>.*?)(?: sequence (?<last>\d+))?$/su;
 
@@ -77,7 +78,9 @@ export class AclConfig {
   /** A list that is missing or has no entries permits everything. */
   rulesOf(list: ListName): readonly PacketRule[] {
     return getOrCreate(this.#rules, listId(list), () => {
-      const lines = (this.#blocks.get(listId(list)) ?? []).flatMap(childLines);
+      const blocks = this.#blocks.get(listId(list)) ?? [];
+      const lines = blocks.flatMap(childLines);
+      if (blocks.some(mixesNumbers)) return [...unknownRules(MIXED, lines.join(" ")), ruleForAll(false)];
       const rules = inSequence(lines).flatMap((rule) => this.#read(rule, list.version));
       if (rules.length === 0) return [ruleForAll(true)];
       const implied = this.#platform === "ios" && list.version === "ipv6" ? [NEIGHBOR_DISCOVERY] : [];
@@ -149,6 +152,15 @@ function isAboutNamesake({ above }: PlacedLine, words: readonly string[]): boole
 
 function childLines(block: PlacedLine): readonly string[] {
   return statementsIn(block.pattern, childrenIn(block.node)).map((line) => ownText(line));
+}
+
+/** A configuration keeps the order of entries without a number, but not their places among the numbered ones. */
+function mixesNumbers(block: PlacedLine): boolean {
+  const lines = statementsIn(block.pattern, childrenIn(block.node));
+  const isEntry = (line: Statement): boolean => /^(?:\d+ )?(?:permit|deny) /u.test(ownText(line));
+  return [true, false].every((isOrdered) =>
+    lines.some((line) => line.pattern.isOrdered === isOrdered && isEntry(line)),
+  );
 }
 
 function memberLines(block: PlacedLine): readonly string[] {

@@ -228,6 +228,12 @@ describe("users that are no interfaces", () => {
   });
 });
 
+test("a file that numbers only some entries leaves their order unknown", () => {
+  const config = "ip access-list A\n   30 permit icmp any any\n   deny ip any any\n";
+  const { filter } = editor({ ...eos, read: (text) => eos.read(text, true) }, config);
+  expect(filter("30", "31")[1]).toContain("entries with and without sequence numbers");
+});
+
 test("the control plane of EOS has a list even without an attachment", () => {
   const config = "ip access-list CP\n   10 permit tcp any any eq ssh\nsystem control-plane\n   ip access-group CP in\n";
   const { filter } = editor(eos, config);
