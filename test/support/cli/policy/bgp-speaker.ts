@@ -2,7 +2,7 @@
 import { createInterface } from "node:readline";
 
 /** Connects again whenever the connection ends. Each line of its input and output is a message in hexadecimal. */
-const RELAY = `
+export const RELAY = `
 import os, socket, sys, threading, time
 link = None
 def forward():
@@ -22,12 +22,12 @@ while True:
     print("closed", flush=True)
     time.sleep(0.05)
 `;
-const TYPE = { open: 1, update: 2, keepalive: 4 };
+export const TYPE = { open: 1, update: 2, keepalive: 4 };
 const ATTRIBUTE = { origin: 1, asPath: 2, nextHop: 3, metric: 4, aggregator: 7, communities: 8 };
 
-const short = (number) => [number >> 8, number & 255];
-const octets = (address) => address.split(".").map(Number);
-const message = (type, body) => Buffer.from([...Array(16).fill(255), ...short(19 + body.length), type, ...body]);
+export const short = (number) => [number >> 8, number & 255];
+export const octets = (address) => address.split(".").map(Number);
+export const message = (type, body) => Buffer.from([...Array(16).fill(255), ...short(19 + body.length), type, ...body]);
 
 export class BgpSpeaker {
   /** The metric by prefix. */

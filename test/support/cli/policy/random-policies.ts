@@ -64,15 +64,19 @@ function movePeer({ places, bindings }, pick, peer = pick(WATCHERS)) {
 
 const EDITS = [setRule, setRule, setEntry, setEntry, setClause, removeEntry, bind, movePeer];
 
-/** `regrouped` are the peers that stay, but join, leave or change a group. */
-export function policyPair(seed) {
+export function picker(seed) {
   let draws = 0;
-  const pick = (choices) =>
+  return (choices) =>
     choices[
       createHash("sha256")
         .update(`${seed} ${(draws += 1)}`)
         .digest()[0] % choices.length
     ];
+}
+
+/** `regrouped` are the peers that stay, but join, leave or change a group. */
+export function policyPair(seed) {
+  const pick = picker(seed);
   const old = { lists: {}, maps: {}, bindings: {}, places: {} };
   for (let count = 0; count < 3; count += 1) {
     for (const name of Object.keys(LISTS)) setRule(old, pick, name);
