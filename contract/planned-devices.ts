@@ -15,18 +15,22 @@ export interface PlannedDevices {
   readonly sections: List<TransactionDevice>;
   readonly unreachable: List<UnreadDevice>;
   readonly accepted: List<AcceptedSection>;
+  /** Absent: none. */
+  readonly routes?: List<ListedRoutes> | undefined;
   /** A path of the plan's scope that exists on no device and in no desired configuration. */
   readonly emptyPath: string | undefined;
 }
 
 export function groupPlanned(planned: readonly PlannedDevice[], paths: readonly string[]): PlannedDevices {
   const read = planned.filter((each) => "section" in each);
+  const listed = read.flatMap(({ section, routes }) => (routes === undefined ? [] : [{ section, routes }]));
   return {
     sections: read.map(({ device, section, operations }) => ({ device, section, operations })),
     unreachable: planned.filter((each) => "message" in each),
     accepted: read.flatMap(({ device, section, observation, accepted }) =>
       accepted === undefined ? [] : [{ device, section, observation, accepted }],
     ),
+    ...(listed.length > 0 && { routes: listed }),
     emptyPath: paths.find((path) => read.every(({ emptyPaths }) => emptyPaths?.includes(path))),
   };
 }
@@ -39,6 +43,8 @@ export type AcceptedSection = Required<Pick<PlannedSection, "section" | "observa
   readonly device: string;
 };
 
+export type ListedRoutes = Required<Pick<PlannedSection, "section" | "routes">>;
+
 export interface PlannedSection {
   readonly section: string;
   readonly operations: number;
@@ -49,4 +55,6 @@ export interface PlannedSection {
   readonly emptyPaths?: readonly string[];
   /** Plans that accept drift: digest of a WishDocument, which says what desired state takes over. */
   readonly accepted?: string;
+  /** The digest of an AffectedRoutes. It is no part of the section, because routes change by themselves. */
+  readonly routes?: string;
 }

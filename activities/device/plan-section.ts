@@ -49,6 +49,7 @@ import { forbiddenGapProblem } from "../../plan/cli/order/gaps.ts";
 import { refuseOtherNumbers } from "./counted-entries.ts";
 import { refuseGuardedChanges } from "./change-guards.ts";
 import { refuseUnsendableSecrets, unsendableSecrets } from "./clear-text-trial.ts";
+import { storeAffectedRoutes } from "./affected-routes.ts";
 import { refuseAddressLoss } from "./address-loss.ts";
 import { plannedRisk } from "./session-risk.ts";
 import { refuseInexpressible } from "./request-trial.ts";
@@ -99,8 +100,12 @@ export async function makeSection(request: SectionRequest): Promise<PlannedSecti
     device: target.device.id,
     ...plan.accepted.change,
   };
+  const section = await storeSection(request, await withSessionRisk(request, plan), proposal);
+  // Last, because a failed listing may end the session.
+  const routes = await storeAffectedRoutes(request, plan);
   return {
-    section: await storeSection(request, await withSessionRisk(request, plan), proposal),
+    section,
+    ...(routes === undefined ? {} : { routes }),
     operations: plan.operations.length,
     observation: observed.observation,
     ...(undecided === 0 ? {} : { undecided }),

@@ -138,7 +138,8 @@ export interface PlanControl {
   requireUnpaused(request: { readonly device: string; readonly section: string }): Promise<void>;
   compileProposal(request: ProposalRequest): Promise<CompiledProposal>;
   storePlan(
-    request: Omit<StorePlanRequest, "sections" | "unreachable"> & Pick<PlannedDevices, "sections" | "unreachable">,
+    request: Omit<StorePlanRequest, "sections" | "unreachable"> &
+      Pick<PlannedDevices, "sections" | "unreachable" | "routes">,
   ): Promise<StoredPlan>;
   /** The same for a host: its goal file against the one that it may fetch until now. */
   storeHostPlan(request: {

@@ -15,6 +15,7 @@ import { withoutImportedState } from "../device/imported-state.ts";
 import { endangeredNodes } from "../device/scope/unmanaged-guard.ts";
 import type { SectionEffect } from "../documents/plan-document.ts";
 import type { AcceptedDrift } from "../drift.ts";
+import type { RoutingChange } from "../filters/filter-change.ts";
 import type { Finding } from "../finding.ts";
 import { classifyOperations } from "../impact.ts";
 import { type Operation, impliedDeletes } from "../operation.ts";
@@ -42,6 +43,8 @@ export interface DevicePlan extends Comparison {
   /** The running configuration after the operations. */
   readonly expected: DataTree;
   readonly effects: readonly SectionEffect[];
+  /** Absent if the change was not read. */
+  readonly routing?: readonly RoutingChange[] | undefined;
   /** Set if the plan accepts drift. */
   readonly accepted: AcceptedDrift | undefined;
   /** Violations for which the validation policy refuses the plan. */
@@ -104,6 +107,7 @@ export function* planDevice(input: PlanningInput): Steps<DevicePlan> {
       ...(wanted.skipped ?? []),
       ...uncomputed,
     ],
+    routing: meaning?.filters.routing,
     accepted,
     violations: validation.violations,
     scopeErrors: [

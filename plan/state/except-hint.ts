@@ -15,9 +15,14 @@ export function exceptHint({ changes }: StateComparison, omitted: number = 0): r
   if (!losses.every(({ table }) => table === "routes" || isPrefixTable(table))) return [];
   const entries = [...new Set(losses.flatMap((loss) => entriesFor(loss, changes)))];
   if (entries.length === 0) return [];
-  const hasMore = entries.length > SHOWN_ENTRIES || (omitted > 0 && losses.length === changes.length);
+  const isPartial = omitted > 0 && losses.length === changes.length;
+  return [visibleText(`  if this is intended, ${exceptAdvice(entries, isPartial)}`)];
+}
+
+export function exceptAdvice(entries: readonly string[], isPartial: boolean = false): string {
+  const hasMore = isPartial || entries.length > SHOWN_ENTRIES;
   const shown = [...entries.slice(0, SHOWN_ENTRIES), ...(hasMore ? ["and the other lost prefixes"] : [])];
-  return [visibleText(`  if this is intended, add to the check's except: ${shown.join(", ")}`)];
+  return `add to the check's except: ${shown.join(", ")}`;
 }
 
 /** Prefixes are preferred to a peer's count, because an excepted count may fall to zero. */

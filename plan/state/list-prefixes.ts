@@ -23,7 +23,7 @@ export interface Listing {
   readonly describe: (error: unknown) => string;
 }
 
-class Budget {
+export class Budget {
   #prefixes = BUDGET.prefixes;
   #commands = BUDGET.commands;
 

@@ -27,6 +27,8 @@ export interface RoutePath {
 export interface PrefixSource {
   /** Without link-local and multicast prefixes. */
   routes(scope: RouteScope): Promise<readonly RoutePath[]>;
+  /** The prefixes of the same table, also those without a usable next hop, such as that of an aggregate. */
+  known(scope: RouteScope): Promise<readonly string[]>;
   /** The paths of exactly this prefix, without listing the table. Empty if only a shorter prefix covers it. */
   route(scope: RouteScope, prefix: string): Promise<readonly RoutePath[]>;
   /** The prefixes of this peer that the import policy has accepted. */

@@ -8,6 +8,7 @@ import { type RunCommand, showCommand, unknownOutput } from "./show-command.ts";
 
 const LINK_LOCAL_OR_MULTICAST = /^(?:169\.254\.|2(?:2[4-9]|3\d)\.|fe[89ab][\da-f]:|ff[\da-f]{2}:)/u;
 
+type ListName = Exclude<keyof PrefixSource, "known">;
 type Values = Readonly<Record<string, string>>;
 
 interface Listing {
@@ -17,7 +18,7 @@ interface Listing {
 
 export function cliPrefixSource(rules: PrefixRules, run: RunCommand): PrefixSource {
   const protocols = new Map(Object.entries(rules.protocols ?? {}));
-  const list = async (name: keyof PrefixSource, { vrf, family }: RouteScope, values: Values = {}): Promise<Listing> => {
+  const list = async (name: ListName, { vrf, family }: RouteScope, values: Values = {}): Promise<Listing> => {
     const rule = rules[name];
     const commands = vrf === undefined ? rule : (rule.inVrf ?? rule);
     const command = showCommand(commands[family], { ...values, vrf: vrf ?? DEFAULT_VRF });
@@ -31,6 +32,10 @@ export function cliPrefixSource(rules: PrefixRules, run: RunCommand): PrefixSour
     async routes(scope) {
       const paths = usablePaths(await list("routes", scope), protocols);
       return paths.filter(({ prefix }) => !LINK_LOCAL_OR_MULTICAST.test(prefix));
+    },
+    async known(scope) {
+      const { entries } = await list("routes", scope);
+      return [...new Set(entries.map(({ prefix }) => prefix))].filter((each) => !LINK_LOCAL_OR_MULTICAST.test(each));
     },
     async route(scope, prefix) {
       const paths = usablePaths(await list("route", scope, prefixValues(prefix)), protocols);

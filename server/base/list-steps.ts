@@ -10,11 +10,15 @@ export function listSteps(store: ListStore): ListActivities {
     appendPage: ({ list, items }) => appendToList(store, list, items),
 
     async groupPlanned({ planned, paths }) {
-      const { sections, unreachable, accepted, emptyPath } = groupPlanned(await loadList(store, planned), paths);
+      const { sections, unreachable, accepted, routes, emptyPath } = groupPlanned(
+        await loadList(store, planned),
+        paths,
+      );
       return {
         sections: await storeList(store, headOf(sections)),
         unreachable: await storeList(store, headOf(unreachable)),
         accepted: await storeList(store, headOf(accepted)),
+        ...(routes && { routes: await storeList(store, headOf(routes)) }),
         emptyPath,
       };
     },

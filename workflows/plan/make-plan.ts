@@ -27,7 +27,7 @@ export interface MadePlan {
 export async function makePlan(run: PlanRun, draft?: true): Promise<MadePlan> {
   const { input } = run;
   const { options } = input;
-  const { source, direction, paths, proposal, sections, unreachable, accepted, emptyPath } = await readPlan(
+  const { source, direction, paths, proposal, sections, unreachable, accepted, routes, emptyPath } = await readPlan(
     run,
     input.source,
   );
@@ -63,6 +63,7 @@ export async function makePlan(run: PlanRun, draft?: true): Promise<MadePlan> {
     paths,
     sections,
     unreachable,
+    ...(routes && { routes }),
     submission: source.kind === "change" ? source.submission : undefined,
     follows: input.follows,
     ...(draft && { draft }),

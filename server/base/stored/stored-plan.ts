@@ -11,6 +11,7 @@ import type { PutCommit } from "../../../contract/commit.ts";
 import type { HeaderNotes } from "../../../plan/documents/early-format.ts";
 import type { ProcedureCommit, ProcedureRequest } from "../../../contract/procedure.ts";
 import type { UnreadChanges } from "./notices/unread-changes.ts";
+import type { ListedRoutes } from "../../../contract/planned-devices.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 
 /** The request and its sections. The plan's digest does not cover them. */
@@ -24,10 +25,20 @@ export interface PlanContents extends Pick<StorePlanRequest, "unreachable" | "pa
   readonly notes?: HeaderNotes;
   /** Present if a device was not read. Releases up to 0.26 omit it. */
   readonly unreadChanges?: UnreadChanges;
+  /** The sections for which the affected routes were listed. A procedure has them in its previews. */
+  readonly routes?: readonly ListedRoutes[];
+  /** About the routes at the time of planning. They are shown, and not approved. */
+  readonly routeWarnings?: readonly string[];
 }
 
 export function planContents(store: GraphStore, { contents }: Pick<PlanRecord, "contents">): Promise<PlanContents> {
   return sharedDocument((digest) => store.documents.getText(digest), contents);
+}
+
+/** Empty for a plan without contents, such as the draft of an earlier release. */
+export async function storedRouteWarnings(store: GraphStore, contents: string | undefined): Promise<readonly string[]> {
+  const stored = contents === undefined ? undefined : await unlessPruned(planContents(store, { contents }));
+  return stored?.routeWarnings ?? [];
 }
 
 /** The sections whose operations are sent to a device. */

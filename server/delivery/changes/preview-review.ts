@@ -11,7 +11,7 @@ import { inGroups } from "../../base/in-groups.ts";
 import { planOfSubmission } from "../../base/new-id.ts";
 import { notFound } from "../../base/request-error.ts";
 import { readHeader, sectionFacts } from "../../base/stored/plan-document.ts";
-import { revisionBody } from "../../base/stored/stored-plan.ts";
+import { revisionBody, storedRouteWarnings } from "../../base/stored/stored-plan.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
 import { draftSchedule } from "../calendars/schedule-views.ts";
 import { staleHoldWarnings } from "../plans/holds/stale-warnings.ts";
@@ -25,7 +25,7 @@ export async function previewReview(
   query: ReviewQuery,
 ): Promise<PreviewReview> {
   const { store } = context;
-  const { draft, proposal } = await draftOf(context, submission);
+  const { draft, draftContents, proposal } = await draftOf(context, submission);
   const header = await readHeader(store, draft);
   const body = await revisionBody(store, header.revisionBody);
   const sections = await inGroups(Object.values(header.sections), async (section) => ({
@@ -47,6 +47,7 @@ export async function previewReview(
     weakTransports,
     cautions: [
       ...skippedLines(await sharedDocument<ProposalDocument>(context.read, proposal)),
+      ...(await storedRouteWarnings(store, draftContents)),
       ...weakTransports,
       ...reasonMessages(blockedBy),
       ...(written.length === 0 ? [] : await staleHoldWarnings(context, { sections, body, blockedBy })),
@@ -59,14 +60,15 @@ export async function previewReview(
 async function draftOf(
   { temporal }: RequestContext,
   submission: string,
-): Promise<Record<"draft" | "proposal", string>> {
+): Promise<Record<"draft" | "proposal", string> & Pick<ChangeServiceResult, "draftContents">> {
   const isId = planOfSubmission(submission) !== undefined;
   const state = isId ? await temporal.state(workflowId.changeService(submission)) : undefined;
   if (state === undefined) throw notFound("unknown-submission", `there is no submission ${submission}`);
-  const { draft, proposal } = state.kind === "completed" ? (state.result as Partial<ChangeServiceResult>) : {};
+  const { draft, draftContents, proposal } =
+    state.kind === "completed" ? (state.result as Partial<ChangeServiceResult>) : {};
   if (draft === undefined || proposal === undefined)
     throw notFound("no-review", `submission ${submission} is not a finished preview that asked for a review`);
-  return { draft, proposal };
+  return { draft, draftContents, proposal };
 }
 
 /** The warnings of a load, which only its author gets. The review has those that are notices. */

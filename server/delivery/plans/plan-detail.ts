@@ -185,6 +185,7 @@ async function remarksOn(
       ...((await unlessPruned(zoneWarnings(context, view))) ?? []),
       ...((await unlessPruned(movedChangeWarnings(context, plan))) ?? []),
       ...(await omittedNoteWarnings(store, plan.digest, parts?.notes)),
+      ...(parts?.routeWarnings ?? []),
       ...overrides.map(
         (id) => `its commit does not descend from ${shortCommit(id)} and may undo it (--allow-diverged)`,
       ),

@@ -59,7 +59,7 @@ export async function submitProcedure(
   return startProcedure(context, { ...request, commit }, { actor, options, follows });
 }
 
-/** Previews it without opening a plan. `draftHeader` takes the digest `request` and the result of the workflow. */
+/** Previews it without opening a plan. `draftProcedure` takes the digest `request` and the result of the workflow. */
 export async function draftProcedure(
   context: RequestContext,
   files: ProcedureFiles & PlanPermissions,

@@ -114,6 +114,8 @@ export interface JobPlan {
   readonly header: string;
   /** Releases up to 0.26 omit it, and the draft of a procedure has none. */
   readonly contents?: string | undefined;
+  /** Of the draft of a procedure. Any other plan has them in its contents. */
+  readonly routeWarnings?: readonly string[];
 }
 
 export type JobResult =

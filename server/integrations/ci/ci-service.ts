@@ -163,10 +163,10 @@ export class CiService {
   }
 }
 
-/** The digest of a plan's contents is internal. */
+/** The digest of a plan's contents is internal, and the comment has the warnings about routes. */
 function shownResult(result: JobResult | undefined): JobResult | { readonly kind: "running" } {
   if (result?.kind !== "planned") return result ?? { kind: "running" };
-  const { contents: _contents, ...shown } = result;
+  const { contents: _contents, routeWarnings: _routeWarnings, ...shown } = result;
   return shown;
 }
 

@@ -18,7 +18,7 @@ import { readReviews } from "./reviews/read-reviews.ts";
 import { approvalTimes, missedWindow } from "./terms/stated-window.ts";
 import type { PreviewedStep } from "../../../contract/activities/procedure.ts";
 import type { List } from "../../../contract/list.ts";
-import { draftHeader } from "../../delivery/procedures/preview/store-procedure.ts";
+import { draftProcedure } from "../../delivery/procedures/preview/store-procedure.ts";
 import { RefusedError } from "../../base/refused-error.ts";
 
 /** Returns the job as it is while it is still planning. Safe to repeat after a crash. */
@@ -70,7 +70,7 @@ function planningWorkflow({ kind, procedure, submission = "" }: CiJob): string {
 /** The digest of its header. */
 async function draftOf(context: CiContext, { procedure }: CiJob, result: unknown): Promise<JobPlan | undefined> {
   if (procedure?.request !== undefined)
-    return { header: await draftHeader(context, { request: procedure.request, steps: result as List<PreviewedStep> }) };
+    return draftProcedure(context, { request: procedure.request, steps: result as List<PreviewedStep> });
   const { draft, draftContents } = (result as ChangeServiceResult | undefined) ?? {};
   return draft === undefined ? undefined : { header: draft, contents: draftContents };
 }

@@ -6,6 +6,8 @@ import { laterCommitText, supersede, supersededText } from "../../delivery/commi
 import type { PullRequest } from "../../base/forges/forge.ts";
 import { decide } from "../../delivery/plans/decisions/decide.ts";
 import { reviewOf } from "../../delivery/plans/plan-review.ts";
+import { withWarnings } from "../../../plan/review/fold-warnings.ts";
+import { storedRouteWarnings } from "../../base/stored/stored-plan.ts";
 import { mergeBlockers, releaseIfReverted, writtenPlans } from "./applied-pulls.ts";
 import { appliedCommits, applyJobs, separateIds } from "./branch-history.ts";
 import { jsonDigest } from "../../base/json-digest.ts";
@@ -91,7 +93,9 @@ async function reportOutcome(
   const isDone = ((isOver || isOld) && !isOpen(view)) || undefined;
   if (reported.details === job.reported?.details) return (isDone ?? job.reportError) ? { isDone } : undefined;
   const setLines = await plannedSetLines(context, facts.digest);
-  const planned = { review: await reviewOf(context, facts.digest), limit: forge.commentLimit, setLines };
+  const routeWarnings = isUndecided(view) ? await storedRouteWarnings(store, view.plan.contents) : [];
+  const review = withWarnings(await reviewOf(context, facts.digest), routeWarnings);
+  const planned = { review, limit: forge.commentLimit, setLines };
   const { text, statuses } = outcomeReport(job, facts, planned);
   const keepsComment =
     (!job.isMerged && later.some(({ commit }) => commit.id !== job.commit.id)) ||

@@ -34,6 +34,7 @@ import { storedSection } from "../../../base/stored/plan-document.ts";
 import { missedChangeNotices } from "./missed-changes.ts";
 import { unreadEffects } from "./unread-effects.ts";
 import { unreadNotices } from "../../../base/stored/notices/unread-changes.ts";
+import { routeContents } from "./route-warnings.ts";
 import { fitHeader } from "./fit-header.ts";
 import { admitPlanned, admitPrepared } from "../guards.ts";
 import type { SectionOutline } from "../pending-change.ts";
@@ -121,6 +122,7 @@ export function planSteps(server: ServerContext): Pick<GraphActivities, "storePl
           submission: request.submission,
           notes,
           ...(unread.length > 0 && { unreadChanges }),
+          ...(await routeContents(context.store, await loadList(context.store, listed.routes ?? []))),
         }),
       );
       const plan: PlanRecord = {

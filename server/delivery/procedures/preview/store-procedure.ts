@@ -14,6 +14,7 @@ import { isTemporary, revertOf, stepText } from "../../../../plan/procedure/step
 import { refuseWithoutSpace } from "../../../inventory/disk/new-work.ts";
 import { putUnlessDuplicate } from "../../plans/carry/one-successor.ts";
 import { planForWorkflow } from "../../plans/plan-for-workflow.ts";
+import { procedureRouteContents } from "../../plans/planning/route-warnings.ts";
 import type { PlanContents } from "../../../base/stored/stored-plan.ts";
 import { RefusedError } from "../../../base/refused-error.ts";
 import type { ServerContext } from "../../../inventory/server-context.ts";
@@ -38,10 +39,15 @@ export async function storeProcedure(context: ServerContext, submitted: StoreReq
 }
 
 /** Stores only the header, and returns its digest. */
-export async function draftHeader(context: ServerContext, previewed: Previewed): Promise<string> {
+export async function draftProcedure(
+  context: ServerContext,
+  previewed: Previewed,
+): Promise<{ readonly header: string } & Pick<PlanContents, "routeWarnings">> {
+  const { store } = context;
   const steps = await loadSteps(context, previewed);
-  const header = await procedureHeader(context, await procedureTerms(context, previewed.request, steps), steps);
-  return context.store.documents.put(headerDocument(header));
+  const terms = await procedureTerms(context, previewed.request, steps);
+  const header = await store.documents.put(headerDocument(await procedureHeader(context, terms, steps)));
+  return { header, ...(await procedureRouteContents(store, terms, steps)) };
 }
 
 async function procedureRecord(context: ServerContext, submitted: StoreRequest): Promise<PlanRecord> {
@@ -66,6 +72,7 @@ async function procedureRecord(context: ServerContext, submitted: StoreRequest):
     paths: [],
     options,
     request: submitted.request,
+    ...(await procedureRouteContents(store, terms, steps)),
   };
   return {
     plan,

@@ -2,7 +2,7 @@
 import { PlanState } from "../../../../contract/plan-state.ts";
 import { previewBlockers } from "../../../delivery/plans/known-blockers.ts";
 import { reviewOf } from "../../../delivery/plans/plan-review.ts";
-import { unlessPruned } from "../../../base/stored/stored-plan.ts";
+import { storedRouteWarnings, unlessPruned } from "../../../base/stored/stored-plan.ts";
 import { headAttempts, heldError, holderOf } from "../applied-pulls.ts";
 import { jsonDigest } from "../../../base/json-digest.ts";
 import { shownChange } from "../change-digest.ts";
@@ -67,7 +67,7 @@ async function update(context: CiContext, job: CiJob, polls: boolean): Changes {
   const { changes = await changesSincePreview(context, job) } = job;
   const { digest, headerDigest } = draft;
   const isBeforeMerge = context.settings.apply === "before-merge";
-  const notes = await omittedNotes(context, draft);
+  const notes = [...(await omittedNotes(context, draft)), ...(await routeWarnings(context, draft))];
   const setLines = await plannedSetLines(context, headerDigest);
   const { text, statuses } = previewReport(
     job,
@@ -108,6 +108,11 @@ async function update(context: CiContext, job: CiJob, polls: boolean): Changes {
 async function omittedNotes({ read }: CiContext, { job, header }: Draft): Promise<readonly string[]> {
   if (job.earlyFormat === undefined || header.proposal === undefined) return [];
   return noteWarnings(await sharedDocument<ProposalDocument>(read, header.proposal));
+}
+
+async function routeWarnings({ store }: CiContext, { job, contentsDigest }: Draft): Promise<readonly string[]> {
+  const ofProcedure = job.result?.kind === "planned" ? job.result.routeWarnings : undefined;
+  return ofProcedure ?? storedRouteWarnings(store, contentsDigest);
 }
 
 function unlessEmpty<Each>(list: readonly Each[]): readonly Each[] | undefined {

@@ -1,0 +1,137 @@
+/** The present routes that a change of routing policy affects. They change by themselves, so no approval covers them. */
+import { groupBy } from "../../model/grouped.ts";
+import type { Steps } from "../../model/steps.ts";
+import type { StateRow } from "../state/tables.ts";
+import { inVrf } from "../state/totals.ts";
+import { namesText } from "../text/value-text.ts";
+import type { RoutingChange, Session } from "./filter-change.ts";
+import type { Listed, SessionRoutes } from "./list-routes.ts";
+
+export const ROUTES_FORMAT = "tenure-affected-routes/1";
+
+/** Of one device. */
+export interface AffectedRoutes {
+  readonly format: typeof ROUTES_FORMAT;
+  /** Sentences without their period. */
+  readonly notes: readonly string[];
+  readonly losses: readonly RouteLoss[];
+}
+
+/** Prefixes that a state check would miss. */
+export interface RouteLoss {
+  readonly table: "bgp-sent" | "bgp-received";
+  readonly row: StateRow;
+  readonly prefixes: readonly string[];
+  readonly isCertain: boolean;
+}
+
+type Effect = "denied" | "may be denied" | "modified" | "may be modified" | "unknown" | "may be permitted";
+
+interface Finding {
+  readonly routes: SessionRoutes;
+  readonly effect: Effect;
+  readonly prefixes: readonly string[];
+}
+
+const SHOWN_PREFIXES = 5;
+const SHOWN_PEERS = 3;
+const PREFIXES_IN_A_TURN = 500;
+
+export function* affectedRoutes(listed: readonly SessionRoutes[]): Steps<AffectedRoutes> {
+  const findings: Finding[] = [];
+  for (const routes of listed) findings.push(...(yield* findingsOf(routes)));
+  return {
+    format: ROUTES_FORMAT,
+    notes: [...findingNotes(findings), ...problemNotes(listed)],
+    losses: findings.flatMap(lossOf),
+  };
+}
+
+function prefixesIn(listed: Listed | undefined): readonly string[] {
+  return listed !== undefined && "prefixes" in listed ? listed.prefixes : [];
+}
+
+function* findingsOf(routes: SessionRoutes): Steps<readonly Finding[]> {
+  const { change, session } = routes;
+  const passing = new Set(prefixesIn(routes.passing));
+  const found: { readonly prefix: string; readonly effect: Effect }[] = [];
+  for (const [index, prefix] of [...new Set([...passing, ...prefixesIn(routes.table)])].entries()) {
+    if (index % PREFIXES_IN_A_TURN === 0) yield;
+    const effect = passing.has(prefix) ? effectOnPassing(change, session, prefix) : effectOnOther(change, prefix);
+    if (effect !== undefined) found.push({ prefix, effect });
+  }
+  return groupBy(found, ({ effect }) => effect).map((same) => ({
+    routes,
+    effect: same[0].effect,
+    prefixes: same.map(({ prefix }) => prefix),
+  }));
+}
+
+/** A listing has no attributes, so an effect is certain only if it holds for all of them. */
+function effectOnPassing(change: RoutingChange, { direction }: Session, prefix: string): Effect | undefined {
+  const fates = change.fatesOfPrefix(prefix, { passesBefore: true });
+  // `default-originate` bypasses the outbound policy.
+  const isCertain = fates.size === 1 && !(direction === "out" && prefix.endsWith("/0"));
+  if (fates.has("denied")) return isCertain ? "denied" : "may be denied";
+  if (fates.has("unknown")) return "unknown";
+  if (fates.has("modified")) return isCertain ? "modified" : "may be modified";
+  return undefined;
+}
+
+/** Never certain: BGP may not have this route of the routing table. */
+function effectOnOther(change: RoutingChange, prefix: string): Effect | undefined {
+  const fates = change.fatesOfPrefix(prefix);
+  return fates.has("permitted") || fates.has("unknown") ? "may be permitted" : undefined;
+}
+
+/** A check ignores what is sent to an internal peer, and to the peer that supplies it. A rejected route may have another path. */
+function lossOf({ routes, effect, prefixes }: Finding): readonly RouteLoss[] {
+  const { row, session, isInternal, supplied } = routes;
+  if (row === undefined || (effect !== "denied" && effect !== "may be denied")) return [];
+  if (session.direction === "in") return [{ table: "bgp-received", row, prefixes, isCertain: false }];
+  const own = new Set(prefixesIn(supplied));
+  const lost = isInternal === true ? [] : prefixes.filter((prefix) => !own.has(prefix));
+  return lost.length === 0 ? [] : [{ table: "bgp-sent", row, prefixes: lost, isCertain: effect === "denied" }];
+}
+
+function peersText(sessions: readonly Session[]): string {
+  return namesText([...new Set(sessions.map(({ peer, vrf }) => inVrf(peer, vrf)))], SHOWN_PEERS);
+}
+
+/** Peers with the same prefixes share a sentence. */
+function findingNotes(findings: readonly Finding[]): readonly string[] {
+  const keyOf = ({ routes, effect, prefixes }: Finding): string => [routes.session.direction, effect, prefixes].join();
+  return groupBy(findings, keyOf).map((same) => {
+    const sessions = same.map(({ routes }) => routes.session);
+    return sentence(same[0], peersText(sessions), sessions.length > 1);
+  });
+}
+
+function sentence({ routes, effect, prefixes }: Finding, peers: string, areSeveralPeers: boolean): string {
+  const names = namesText(prefixes, SHOWN_PREFIXES);
+  const [is, it, its] = prefixes.length === 1 ? ["is", "it", "its"] : ["are", "them", "their"];
+  if (effect === "may be permitted")
+    return `${names} ${is} in the routing table today, and may now be sent to ${peers}`;
+  const isInbound = routes.session.direction === "in";
+  const today = isInbound
+    ? `${names} ${is} accepted from ${peers} today`
+    : `${peers} ${areSeveralPeers ? "are" : "is"} sent ${names} today`;
+  if (effect === "unknown") return `${today}, and the effect on ${it} is unknown`;
+  const will = effect.startsWith("may") ? "may" : "will";
+  if (effect.endsWith("modified")) return `${today}, and ${its} attributes ${will} change`;
+  return `${today}, and ${will} ${isInbound ? "be rejected" : `lose ${it}`}`;
+}
+
+function problemNotes(listed: readonly SessionRoutes[]): readonly string[] {
+  const problems = listed.flatMap(({ session, passing, table }) => {
+    const failed = (list: Listed | undefined, subject: string) =>
+      list !== undefined && "problem" in list ? [{ session, subject, problem: list.problem }] : [];
+    const verb = session.direction === "in" ? "are accepted from" : "are sent to";
+    return [...failed(passing, verb), ...failed(table, "may now be sent to")];
+  });
+  return groupBy(problems, ({ session, subject, problem }) => [session.family, subject, problem].join()).map((same) => {
+    const [{ session, subject, problem }] = same;
+    const peers = peersText(same.map((each) => each.session));
+    return `could not list the ${session.family} routes that ${subject} ${peers}, so any of them may be affected (${problem})`;
+  });
+}

@@ -1,0 +1,127 @@
+/** A plan names the present routes of a real FRR router that its policy affects, and the router then agrees. */
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { FrrRouter } from "../../client/demo/frr-router.ts";
+import { lacksRouters } from "../support/cli/lab.ts";
+import { eventually } from "../support/eventually.ts";
+import { startSite } from "../support/pipeline-site.ts";
+import { UNDRAIN, procedureLab } from "../support/procedure-lab.ts";
+
+const ISP = "203.0.113.2";
+const [LOST, KEPT, NEW] = ["192.0.2.0/28", "192.0.2.16/28", "192.0.2.128/28"];
+const THEIRS = ["198.51.100.0/28", "198.51.100.16/28"];
+const CHECKED = "--check state --check-delay 0s --settle 0s --check-hold 0s";
+const WITHDRAW = `ip prefix-list OURS seq 2 deny ${LOST}\n`;
+const ALLOW = `If the loss is intended, add to the check's except: ${LOST}@default`;
+
+const router = (own, asn, peer, peerAsn, networks) => `bgp route-map delay-timer 1
+router bgp ${asn}
+bgp router-id ${own}
+no bgp ebgp-requires-policy
+no bgp network import-check
+coalesce-time 0
+neighbor ${peer} remote-as ${peerAsn}
+neighbor ${peer} timers connect 1
+address-family ipv4 unicast
+${networks.map((prefix) => `network ${prefix}`).join("\n")}`;
+
+const EDGE = `interface to-isp
+ip address 203.0.113.1/30
+exit
+ip route ${NEW} blackhole
+ip prefix-list OURS seq 10 permit 192.0.2.0/25 le 28
+ip prefix-list FIRST seq 10 permit ${THEIRS[0]}
+bgp community-list standard BLOCKED seq 5 permit 64500:666
+route-map OUT deny 10
+match community BLOCKED
+route-map OUT permit 20
+route-map IN permit 20
+exit
+${router("203.0.113.1", 64500, ISP, 64501, [LOST, KEPT, NEW])}
+neighbor ${ISP} prefix-list OURS out
+neighbor ${ISP} route-map OUT out
+neighbor ${ISP} route-map IN in`;
+
+describe.skipIf(lacksRouters)("an FRR edge", () => {
+  let site, lab, edge, isp;
+
+  /** Waits until the provider has exactly these prefixes of the edge. */
+  const ispHas = (prefixes) =>
+    eventually("the provider's table", async () => {
+      const { routes } = JSON.parse(await isp.vtysh("show bgp ipv4 unicast json"));
+      expect(Object.keys(routes).sort()).toEqual([...prefixes, ...THEIRS].sort());
+      return true;
+    });
+
+  beforeAll(async () => {
+    site = await startSite({ transaction: {} });
+    lab = procedureLab(site);
+    edge = await FrrRouter.start("e1", ["zebra", "staticd", "bgpd"]);
+    isp = await FrrRouter.start("isp", ["zebra", "bgpd"]);
+    await edge.connect(isp);
+    await edge.vtysh(`configure\n${EDGE}`);
+    await isp.vtysh(
+      `configure\ninterface to-e1\nip address ${ISP}/30\nexit\n${router(ISP, 64501, "203.0.113.1", 64500, THEIRS)}`,
+    );
+    await ispHas([LOST, KEPT]);
+    await eventually(
+      "the provider's routes",
+      async () => (await edge.vtysh("show ip route")).includes(THEIRS[1]) || undefined,
+    );
+    await lab.add("e1", edge.port, edge.login, "--provider cli --provider-option managementSource=127.0.0.1");
+  });
+  afterAll(() => Promise.all([site, edge, isp].map((each) => each?.stop())));
+
+  test("a checked plan names the prefix that it withdraws, and the exception that it needs", async () => {
+    const plan = await lab.plan(`load e1 @ ${CHECKED}`, WITHDRAW);
+    const shown = await lab.ok(`plan show ${plan.plan}`);
+    expect(shown).toContain(`e1: ${ISP} is sent ${LOST} today, and will lose it`);
+    expect(shown).toContain(`e1: the state check will fail. ${ALLOW}`);
+  });
+
+  test("a procedure names the step and its check", async () => {
+    const drain = { name: "drain", load: { text: "router bgp 64500\n bgp graceful-shutdown\n" } };
+    const steps = [
+      drain,
+      { name: "filter", load: { text: WITHDRAW } },
+      { check: "state" },
+      UNDRAIN,
+      { check: "state" },
+    ];
+    const { cautions } = await lab.create({ each: "e1", steps });
+    expect(cautions).toEqual([
+      `e1: in step 2 (filter), ${ISP} is sent ${LOST} today, and will lose it`,
+      `e1: the state check in step 3 will fail. ${ALLOW}`,
+    ]);
+  });
+
+  test("an inbound policy names the accepted routes", async () => {
+    const text =
+      "route-map IN deny 10\n match ip address prefix-list FIRST\nroute-map IN permit 20\n set local-preference 50\n";
+    const { cautions } = await lab.plan("load e1 @", text);
+    expect(cautions).toEqual([
+      `e1: ${THEIRS[0]} is accepted from ${ISP} today, and will be rejected`,
+      `e1: ${THEIRS[1]} is accepted from ${ISP} today, and its attributes will change`,
+    ]);
+  });
+
+  test("other routes leave the approved change as it is, and the peer gets what the plan has named", async () => {
+    const text = `${WITHDRAW}ip prefix-list OURS seq 20 permit ${NEW}\n`;
+    const first = await lab.plan("load e1 @", text);
+    expect(first.cautions).toEqual([
+      `e1: ${ISP} is sent ${LOST} today, and will lose it`,
+      `e1: ${NEW} is in the routing table today, and may now be sent to ${ISP}`,
+    ]);
+
+    await isp.vtysh("configure\nrouter bgp 64501\nneighbor 203.0.113.1 shutdown");
+    await eventually(
+      "the session to end",
+      async () => !(await edge.vtysh("show bgp neighbors")).includes("= Established") || undefined,
+    );
+    const second = await lab.plan("load e1 @", text);
+    expect([second.cautions, second.sections]).toEqual([[], first.sections]);
+
+    await isp.vtysh("configure\nrouter bgp 64501\nno neighbor 203.0.113.1 shutdown");
+    expect((await site.apply(first)).state).toBe("applied");
+    await ispHas([KEPT, NEW]);
+  });
+});
