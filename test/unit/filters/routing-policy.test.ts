@@ -243,7 +243,7 @@ router bgp 64500
   test.each([" distribute-list prefix TEN in\n", " neighbor 10.0.0.3 inherit peer-policy EDGE\n"])(
     "removing%smay open",
     (line) => {
-      expect(changes(line, "").routing).toMatchObject([{ verdict: "unknown", mayOpen: true }]);
+      expect(changes(line, "").routing[0]).toMatchObject({ verdict: "unknown", mayOpen: true });
     },
   );
 });
