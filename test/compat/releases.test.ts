@@ -19,7 +19,15 @@ const RUNS_ALL_STEPS = "1b5755b";
 /** Its new plans name a built-in approval policy, so their replies differ from those on `RUNS_ALL_STEPS`. */
 const WITHOUT_POLICY_FILE = "392d1c4";
 /** Their new plans have a `schedule`, which those on `RUNS_ALL_STEPS` lack. */
-const WITH_CALENDAR: ReadonlySet<string> = new Set(["095b743", "5057003", "8cdf4bd", "5646003", "360d759", "80947e1"]);
+const WITH_CALENDAR: ReadonlySet<string> = new Set([
+  "095b743",
+  "5057003",
+  "8cdf4bd",
+  "5646003",
+  "360d759",
+  "80947e1",
+  "8d500b4",
+]);
 /** The in-process engine cannot describe a Schedule, so it does not run this read of a backup. */
 const NEEDS_TEMPORAL = "watch status";
 /** An upgrade runs over a hundred commands. */
