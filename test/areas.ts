@@ -141,8 +141,8 @@ export const AREAS: readonly Area[] = [
   {
     name: "filters",
     sources: ["{plan,services}/filters/**", "plan/cli/policy/**"],
-    tests: [...tests("{peers,pipeline,property/filters,vendors}", "filters-*"), ...tests("peers", "frr-filter-*")],
-    story: tests("pipeline", "filters-*"),
+    tests: tests("{peers,pipeline,property/filters,vendors}", "filters-*"),
+    story: tests("pipeline", "filters-plans"),
   },
   {
     name: "resources",

@@ -114,6 +114,8 @@ export function addCompare(program: Command, cli: CliRun): void {
       }
       const change = { observed, expected, operations: shown.operations.length === 0 ? [] : clear.operations };
       const { warnings, report: effects } = await effectsOf(profile, change, options.effects === true);
+      const differs = shown.operations.length > 0 || shown.findings.some(isUndecided);
+      if (!differs) session.remark(`no difference${isAllKnown(shown) ? "" : UNKNOWN}`);
       for (const finding of shown.findings) session.warn(findingNote(finding, (path) => path).text);
       for (const warning of warnings) session.warn(warning);
       if (options.as === "ops") printOperations(session, shown, effects);
@@ -126,8 +128,6 @@ export function addCompare(program: Command, cli: CliRun): void {
           insertAttributes: profile?.insertAttributes,
           profile,
         });
-      const differs = shown.operations.length > 0 || shown.findings.some(isUndecided);
-      if (!differs) session.remark(`no difference${isAllKnown(shown) ? "" : UNKNOWN}`);
       return differs ? ExitCode.drift : ExitCode.ok;
     },
   });

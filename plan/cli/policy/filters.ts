@@ -17,6 +17,8 @@ export interface LineMeaning {
   series(earlier: Diagram, later: Diagram): Diagram;
   /** The result for a route that no entry matches after this `continue`. */
   afterLastEntry(line: PolicyLine): Diagram;
+  /** The result of a `call` of a map that is not defined. */
+  missingCall(map: FilterName): Diagram;
   /** The result of a filter without entries. */
   withoutEntries(filter: FilterName, isDefined: boolean): Diagram;
 }
@@ -161,10 +163,9 @@ export class Filters {
     return [...calls, ...later].reduce((earlier, next) => this.#meaning.series(earlier, next), own);
   }
 
-  /** A call of a missing map is skipped. */
   #called(map: FilterName): Diagram {
     const diagram = this.diagramOf(map);
-    return this.has(map.id) ? diagram : PASS;
+    return this.has(map.id) ? diagram : this.#meaning.missingCall(map);
   }
 
   #continued({ table, entries }: Filter, line: PolicyLine): Diagram {

@@ -44,6 +44,11 @@ export class TextMeaning implements LineMeaning {
     return this.#diagrams.condition("passes after the last entry");
   }
 
+  /** It is skipped. */
+  missingCall(): Diagram {
+    return PASS;
+  }
+
   withoutEntries({ source }: FilterName, isDefined: boolean): Diagram {
     return (isDefined ? source.empty : source.missing) === "permit" ? PASS : BLOCK;
   }

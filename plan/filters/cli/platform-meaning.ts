@@ -93,6 +93,11 @@ export class PlatformMeaning implements LineMeaning {
       : conditions.unmodelled(`${text}, for routes that no later entry matches`, "continue");
   }
 
+  /** FRR skips it. But a map that has lost its last entry still exists and denies, although no line shows it. */
+  missingCall({ id }: FilterName): Diagram {
+    return this.#context.conditions.unmodelled(`the call of ${id}, which has no entries`);
+  }
+
   withoutEntries(filter: FilterName, isDefined: boolean): Diagram {
     const { source } = filter;
     const { conditions, missingPolicy, unreadLines } = this.#context;

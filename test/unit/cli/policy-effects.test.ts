@@ -83,7 +83,7 @@ test("a reference to a missing map is reported only when it is new", () => {
   const typo = CONFIG.replace("call INNER", "call TYPO");
   expect(warnings(CONFIG, typo)).toEqual([
     'route-map TYPO does not exist, but is used by "call TYPO" in route-map OUTER permit 10',
-    opened,
+    expect.stringContaining("Not modelled: the call of route-map TYPO, which has no entries"),
   ]);
   expect(warnings(typo, `${typo}ip route 10.0.0.0/8 Null0`)).toEqual([]);
   expect(warnings(CONFIG, `${typo}route-map TYPO permit 10`)).toEqual([opened]);
