@@ -64,6 +64,7 @@ export class Diagrams {
   readonly #conditions = new Map<string, number>();
   readonly #first = operator("first", firstMatch);
   readonly #guard = operator("guard", guarded);
+  readonly #either = operator("either", inEither);
   readonly #series = operator("series", (a, b) => this.#inSeries(a, b));
   readonly #join: JoinSettings;
   #nextId = 3;
@@ -105,6 +106,11 @@ export class Diagrams {
   /** A route must pass both. */
   series(a: Diagram, b: Diagram): Diagram {
     return this.#combine(this.#series, a, b, 0);
+  }
+
+  /** The union of two sets. */
+  either(a: Diagram, b: Diagram): Diagram {
+    return this.#combine(this.#either, a, b, 0);
   }
 
   /** `yes` for the members of the set, and `no` for the others. */
@@ -187,6 +193,11 @@ function operator(name: string, direct: Operator["direct"]): Operator {
 function firstMatch(a: Diagram, b: Diagram): Diagram | undefined {
   if (a === NO_MATCH) return b;
   return isLeaf(a) || b === NO_MATCH ? a : undefined;
+}
+
+function inEither(a: Diagram, b: Diagram): Diagram | undefined {
+  if (a === PASS || b === BLOCK || a === b) return a;
+  return a === BLOCK || b === PASS ? b : undefined;
 }
 
 function guarded(condition: Diagram, result: Diagram): Diagram | undefined {

@@ -3,9 +3,9 @@
  * An input is reported if it has its fate whatever the unmodelled lines do. If such a line decides a fate, the verdict is unknown.
  */
 import type { Conditions } from "./conditions.ts";
-import { type Diagram, type Diagrams, type Outcome, PASS, TooComplexError } from "./diagrams.ts";
+import { BLOCK, type Diagram, type Diagrams, type Outcome, PASS, TooComplexError } from "./diagrams.ts";
 import type { Difference, Fate, Packet, Route, Traffic } from "./filter-change.ts";
-import { afterBits, leavesOf, leavesWhere, reachedLeaves, select } from "./sets.ts";
+import { afterBits, leavesOf, leavesWhere, reachedLeaves, select, without } from "./sets.ts";
 import { settingsDifference } from "./routes/settings.ts";
 
 /** A set that may be empty, because no example was found. */
@@ -28,6 +28,8 @@ export interface Comparison {
   readonly before: Diagram;
   readonly after: Diagram;
   readonly inputs: Inputs;
+  /** The inputs that reach neither diagram, and keep their result. */
+  readonly decided?: Diagram;
 }
 
 interface Change {
@@ -113,7 +115,7 @@ function compare(conditions: Conditions, comparison: Comparison): Difference {
 /** Each kind of change is a leaf of `fates`. */
 function fatesOf(
   diagrams: Diagrams,
-  { before, after, inputs }: Comparison,
+  { before, after, inputs, decided = BLOCK }: Comparison,
 ): { readonly fates: Diagram; readonly changes: ReadonlyMap<Diagram, Change> } {
   const changes = new Map<Diagram, Change>();
   const everywhere = diagrams.differences(before, after, (old, next) => {
@@ -122,7 +124,8 @@ function fatesOf(
     changes.set(leaf, change);
     return leaf;
   });
-  return { fates: diagrams.guard(inputs.all, everywhere), changes };
+  const reached = without(diagrams, inputs.all, decided);
+  return { fates: diagrams.guard(reached, everywhere), changes };
 }
 
 function changeBetween(old: Outcome, next: Outcome): Change {

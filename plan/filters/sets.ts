@@ -36,7 +36,7 @@ export function intersection(diagrams: Diagrams, sets: readonly Diagram[]): Diag
 }
 
 export function union(diagrams: Diagrams, sets: readonly Diagram[]): Diagram {
-  return inPairs(sets, (a, b) => diagrams.choice(a, PASS, b)) ?? BLOCK;
+  return inPairs(sets, (a, b) => diagrams.either(a, b)) ?? BLOCK;
 }
 
 export function without(diagrams: Diagrams, set: Diagram, removed: Diagram): Diagram {

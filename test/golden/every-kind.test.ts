@@ -23,6 +23,10 @@ const NEVER = [
   // Need the state tables of a device; see test/pipeline/state.test.ts.
   "onLoss report",
   "onLoss undo",
+  // Need a device with filters; see test/pipeline/filters-plans.test.ts.
+  "verdict same",
+  "verdict changed",
+  "verdict unknown",
 ];
 
 const members = (schema: JsonSchema, name: string): Readonly<Record<string, JsonSchema>> =>

@@ -4,7 +4,8 @@
  *
  *     before: A B C D      after: A C B D E      changed: B (or C), and E
  *
- * A one-line edit of 5,000 entries then builds diagrams only for the few entries that overlap that line.
+ * A one-line edit of 5,000 entries then builds diagrams only for the few entries that overlap that line. Of the
+ * rules above the first change it matters only which packets they match, not what they do.
  */
 import { longestIncreasing } from "../../../model/longest-increasing.ts";
 import type { Conditions } from "../conditions.ts";
@@ -28,21 +29,28 @@ export function compareRules(
 ): Difference {
   const { diagrams } = conditions;
   const changed = changedRules(old, next);
+  const start = commonStart(old, next);
   const isFew = changed.length <= FEW_CHANGES;
   const matters = (rule: PacketRule): boolean => !isFew || changed.some((each) => mayOverlap(each, rule));
   return differenceOf(conditions, () => {
     // Without its unmodelled condition, a rule matches more.
     const sets = changed.map((rule) => packetsOf(conditions, { ...rule, unmodelled: undefined }));
     const scope = union(diagrams, sets);
+    const inScope = (rule: PacketRule): Diagram => diagrams.series(packetsOf(conditions, rule), scope);
     const diagramOf = (rules: readonly PacketRule[]): Diagram => {
-      const entries = rules.filter(matters).map((rule) => {
-        const packets = diagrams.series(packetsOf(conditions, rule), scope);
-        return diagrams.guard(packets, rule.permits ? PASS : BLOCK);
-      });
+      const own = rules.slice(start).filter(matters);
+      const entries = own.map((rule) => diagrams.guard(inScope(rule), rule.permits ? PASS : BLOCK));
       return inPairs(entries, (a, b) => diagrams.first(a, b)) ?? NO_MATCH;
     };
-    return { before: diagramOf(old), after: diagramOf(next), inputs: packetInputs(diagrams, version) };
+    const decided = union(diagrams, old.slice(0, start).filter(matters).map(inScope));
+    return { before: diagramOf(old), after: diagramOf(next), inputs: packetInputs(diagrams, version), decided };
   });
+}
+
+/** The number of rules with which both lists start. */
+function commonStart(old: readonly PacketRule[], next: readonly PacketRule[]): number {
+  const end = old.findIndex(({ identity }, at) => identity !== next[at]?.identity);
+  return end < 0 ? old.length : end;
 }
 
 /** Without these rules, both lists are the same. */
