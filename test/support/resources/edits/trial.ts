@@ -322,7 +322,9 @@ export class Trial {
         if (this.kind === "ACL" && isDeepStrictEqual(unused(spec), unused(after.get(key)))) continue;
         // The helper policies and unit interfaces of a family come and go with the resource.
         const isHelper = String(valueAt(spec, "name")).startsWith("tenure-");
-        if (isHelper && (!after.has(key) || (kind === "RoutingPolicy" && this.kind === "BGP"))) continue;
+        // Redistribution, the first peer and the first group of a VRF each add their statements to its export policy.
+        const sharesPolicy = kind === "RoutingPolicy" && ["BGP", "BGPGroup", "BGPPeer"].includes(this.kind);
+        if (isHelper && (!after.has(key) || sharesPolicy)) continue;
         this.require(false, `another object stays (${kind})`, before, [
           `${JSON.stringify(spec)} became ${JSON.stringify(after.get(key))}`,
         ]);
