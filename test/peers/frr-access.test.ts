@@ -152,7 +152,7 @@ describe.skipIf(lacksRouters).each(IS_LONG ? FRR_RELEASES : ["8.4"])("FRR %s", {
   test("a prefix that is added to a customer's list is accepted, without a warning about access", async () => {
     const plan = await cli.plan("load r1 @", "ip prefix-list CUST seq 15 permit 172.16.3.0/24");
     const shown = await cli.ok(`plan show ${plan.plan}`);
-    expect(shown).toMatch(/CUST.*, used by peer 10.1.0.2 \(ipv4 in\)\n  now accepts 172.16.3.0\/24/u);
+    expect(shown).toContain("used by peer 10.1.0.2 (ipv4 in), peer 10.1.0.3 (ipv4 in)\n  now accepts 172.16.3.0/24");
     expect(shown).toContain("do clear bgp ipv4 unicast 10.1.0.2 soft in");
     expect(shown).not.toMatch(/management|Tenure's session/u);
     expect(summary(await site.apply(plan))).toBe("applied: r1 applied.");
