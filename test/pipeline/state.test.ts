@@ -39,7 +39,8 @@ async function routers(names, kinds = []) {
     const kind = kinds[index] ?? TWO_PHASE;
     const initialConfigXml = routerXml(index + 1, (index ^ 1) + 1);
     const device = await site.start(name, { ...kind.simulator, modules: ROUTER_MODULES, initialConfigXml, network });
-    await site.add({ hostKey: undefined, ...kind.settings(device), name, modules: ROUTER_MODULES });
+    const added = await site.add({ hostKey: undefined, ...kind.settings(device), name, modules: ROUTER_MODULES });
+    expect(added.error).toBeUndefined();
     devices.push(device);
   }
   await site.importOf(...names);

@@ -136,7 +136,9 @@ export async function startSite(options: Omit<WorldOptions, "devices"> = {}): Pr
     planWhen: (id, wanted) =>
       eventually(`plan ${id} as wanted`, async () => {
         const found = await plan(id);
-        return wanted(found) ? found : undefined;
+        if (wanted(found)) return found;
+        const outcomes = found.outcomes.map(({ name, kind }) => `${name} ${kind}`);
+        throw new Error(`it is ${found.state} (${[found.reason ?? [], outcomes].flat().join("; ")})`);
       }),
     section: async ({ plan: id }, device) => api.get(`/documents/${(await plan(id)).sections[device] ?? "none"}`),
     show: (name) => api.get(`/devices/${name}`),

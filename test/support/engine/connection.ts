@@ -4,6 +4,7 @@ import { status } from "@grpc/grpc-js";
 import type { Connection } from "@temporalio/client";
 import { msToTs, tsToMs } from "@temporalio/common";
 import proto, { type temporal } from "@temporalio/proto";
+import { TaskQueue } from "../../../contract/temporal/task-queue.ts";
 import type { Engine } from "./engine.ts";
 import type { End, Execution, Start } from "./execution.ts";
 
@@ -20,12 +21,15 @@ function refuse(code: status, details: string): never {
 
 const DEADLINE_MS = 5000;
 
-/** An update may wait for an activity. Without workers it must fail, or a server that is shutting down waits for ever. */
+/**
+ * An update may wait for a control activity, and a control activity may have sent it.
+ * Without that worker it must fail, or a server that is shutting down waits for ever.
+ */
 async function withinDeadline<Outcome extends object>(engine: Engine, reply: Promise<Outcome>): Promise<Outcome> {
   do {
     const outcome = await Promise.race([reply, pause(DEADLINE_MS, undefined, { ref: false })]);
     if (outcome !== undefined) return outcome;
-  } while (engine.workers.size > 0);
+  } while (engine.workers.has(TaskQueue.control));
   return refuse(status.DEADLINE_EXCEEDED, "no worker has answered");
 }
 
