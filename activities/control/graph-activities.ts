@@ -42,8 +42,12 @@ const runtime: StepRuntime = {
   sleep: (ms) => Context.current().sleep(ms),
 };
 
+function cancellation(): AbortSignal {
+  return Context.current().cancellationSignal;
+}
+
 function throwIfCancelled(): void {
-  Context.current().cancellationSignal.throwIfAborted();
+  cancellation().throwIfAborted();
 }
 
 export function createGraphActivities(context: ServerContext): GraphActivities {
@@ -108,7 +112,7 @@ export function createGraphActivities(context: ServerContext): GraphActivities {
 }
 
 export function createChangeActivities(context: RequestContext): ChangeActivities {
-  return translated(beating(changeSteps(context)));
+  return translated(beating(changeSteps(context, cancellation)));
 }
 
 export function createLockActivities(options: LockOptions): LockActivities {

@@ -1,7 +1,7 @@
 /** An approval with --carry lasts while the change is the same: for a new plan, and for late devices. */
 import { WorkflowClient } from "@temporalio/client";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
-import { rejects } from "../faults/cell.ts";
+import { fault, rejects } from "../faults/cell.ts";
 import { DirectoryLab, ruled } from "../support/directory-lab.ts";
 import { eventually } from "../support/eventually.ts";
 import { addUsers } from "../support/forge/ci-site.ts";
@@ -292,6 +292,20 @@ test("an approval that expires ends in an alert, and the device gets nothing", a
   await comeBack(1);
   expect(await audited(lab, plan, "plan.overdue")).toContain("before it reached l2");
   expect([mtuOn(devices[1]), await owedOf(plan)]).toMatchObject([undefined, [{ state: "expired" }]]);
+});
+
+test("the server stops while it plans a change again", async () => {
+  const own = await startSite();
+  onTestFinished(() => own.stop());
+  const [device] = await own.imported(["r1"]);
+  const lab = new DirectoryLab(own, "r1");
+  const { plan, digest } = await lab.plan("set", "r1", MTU, "9000");
+  await own.api.post(`/plans/${plan}/approve`, { digest, ...SATURDAY });
+  device.edit(DRIFT);
+  device.setFaults([fault("get-config", { kind: "hold", when: "before" }, { occurrence: 2 })]);
+  await own.drift(["r1"]);
+  await eventually("the read of the new plan", () => device.heldBy("hold") > 0 || undefined);
+  expect(await own.worker().shutDown()).toBe("exit 0");
 });
 
 test("signed approvals carry over, unless the approver has lost the role", async () => {

@@ -83,17 +83,21 @@ async function neededDevices(context: RequestContext, { plan }: PlanView): Promi
   return (rollout?.canary === true ? rollout.batches[0] : undefined) ?? [];
 }
 
-export function attemptSteps(context: RequestContext): Omit<ChangeActivities, "advanceChange"> {
+/** `cancellation`: of the running activity. A worker that stops waits for its activities, and these wait for that worker. */
+export function attemptSteps(
+  context: RequestContext,
+  cancellation: () => AbortSignal,
+): Omit<ChangeActivities, "advanceChange"> {
   const slots = new AttemptSlots();
   const holder = ({ plan, key }: Attempt): string => `${plan} ${key}`;
   return {
     async beginAttempt(attempt) {
-      await slots.take(holder(attempt), context.closing);
+      await slots.take(holder(attempt), cancellation());
       return Promise.all(attempt.probes.map(async (id) => context.referenceOf(await context.device(id))));
     },
 
     async makeNextPlan(attempt) {
-      await makeNextPlan(context, attempt);
+      await makeNextPlan(context, attempt, cancellation());
       slots.release(holder(attempt));
     },
 
@@ -115,11 +119,14 @@ async function dueWork(context: RequestContext, { plan, key }: Attempt): Promise
   return planning.find((each) => each.plan === plan && keyOf(each) === key);
 }
 
-async function makeNextPlan(context: RequestContext, attempt: Attempt): Promise<void> {
+async function makeNextPlan(context: RequestContext, attempt: Attempt, signal: AbortSignal): Promise<void> {
   const work = await dueWork(context, attempt);
   if (work === undefined) return;
   const view = await findPlan(context.store, work.plan);
-  const failure = await plan(context, view, work).catch(refusalOf);
+  const failure = await startPlanning(context, view, work).then(
+    (started) => awaitPlan(context, started, signal),
+    refusalOf,
+  );
   // Another attempt may have made the plan first.
   if (failure === undefined || (await dueWork(context, attempt)) === undefined) return;
   if (!LASTING.has(failure.code)) throw new RefusedError(failure.message, [], FailureType.failedPrecondition);
@@ -134,13 +141,15 @@ function refusalOf(error: unknown): Failure {
 }
 
 /** Returns when the plan is stored, or with the failure of its workflow. */
-async function plan(context: RequestContext, view: PlanView, work: Planning): Promise<Failure | undefined> {
-  const { store, temporal, closing } = context;
-  const started = await startPlanning(context, view, work);
+async function awaitPlan(
+  { store, temporal }: RequestContext,
+  started: Awaited<ReturnType<typeof planAgain>>,
+  signal: AbortSignal,
+): Promise<Failure | undefined> {
   const isStored = async (): Promise<boolean> => (await store.plan(started.plan)) !== undefined;
   const hasEnded = async (): Promise<boolean> =>
     (await isStored()) || (await temporal.state(started.run))?.kind !== "running";
-  await askUntil(hasEnded, { done: Boolean, waitSeconds: PLANNING_SECONDS, signal: closing });
+  await askUntil(hasEnded, { done: Boolean, waitSeconds: PLANNING_SECONDS, signal });
   if (await isStored()) return undefined;
   const run = await temporal.state(started.run);
   return run?.kind === "failed" ? run.failure : { code: FailureType.internal, message: "planning has stored no plan" };

@@ -19,9 +19,9 @@ import { type ObservedChange, observeChange } from "./situation.ts";
 
 const NO_WORK = { isOver: false, attempts: [], after: undefined, attemptCount: 0, comparisons: [] } as const;
 
-export function changeSteps(context: RequestContext): ChangeActivities {
+export function changeSteps(context: RequestContext, cancellation: () => AbortSignal): ChangeActivities {
   return {
-    ...attemptSteps(context),
+    ...attemptSteps(context, cancellation),
     async advanceChange(question) {
       const view = await context.store.plan(question.change);
       if (view === undefined) return undefined;
