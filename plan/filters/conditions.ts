@@ -1,8 +1,9 @@
 /** The questions of a diagram that are no bits: tests of a route's attributes, and lines that are not modelled. */
-import { BLOCK, type Diagram, type Diagrams, PASS, isLeaf } from "./diagrams.ts";
-import { fold, intersection, leavesOf, nodesOf, union } from "./sets.ts";
+import { BLOCK, type Diagram, type Diagrams, type Leaf, PASS, isLeaf } from "./diagrams.ts";
+import type { Attributes } from "./filter-change.ts";
+import { fold, intersection, nodesOf, union } from "./sets.ts";
 
-export type Attribute = "asPath" | "communities" | "largeCommunities" | "extendedCommunities" | "protocol";
+export type Attribute = keyof Attributes;
 
 /** The value of an attribute is a list of words, such as the AS numbers of a path. */
 export interface AttributeTest {
@@ -12,9 +13,14 @@ export interface AttributeTest {
   readonly holds: (value: readonly string[]) => boolean;
   /** The steps of work that one call of `holds` counts. */
   readonly cost: number;
+  /** It asks only whether one word is among the value's. */
+  readonly isMembership?: boolean;
   /** Values for which it may hold. */
   readonly samples: () => readonly (readonly string[])[];
 }
+
+/** What a test says about a route that has got this setting of its attribute. Undefined: that is not known. */
+export type AnswerAfter = (test: AttributeTest, setting: string) => "yes" | "no" | "unchanged" | undefined;
 
 export class Conditions {
   readonly diagrams: Diagrams;
@@ -69,30 +75,34 @@ export class Conditions {
   }
 
   /**
-   * `later` gets the routes that `earlier` passes. Where it tests an attribute that `earlier` may have set, the test no
-   * longer says anything about the route as it arrived, and becomes an unmodelled line.
+   * `later` gets the routes that `earlier` passes, with the attributes that it has set. After `set community 64500:1`, a test
+   * of the communities has a fixed answer. If `answerAfter` cannot tell the answer, the test becomes an unmodelled line.
    */
-  series(earlier: Diagram, later: Diagram): Diagram {
+  series(earlier: Diagram, later: Diagram, answerAfter: AnswerAfter = () => undefined): Diagram {
     const { diagrams } = this;
     if (earlier === PASS || isLeaf(later)) return diagrams.series(earlier, later);
-    const changed = new Set(leavesOf(earlier).flatMap(({ settings }) => Object.keys(settings)));
-    const asked = fold<Diagram>(diagrams, later, {
-      atEnd: (leaf) => leaf,
-      atBranch: ({ question }, no, yes) => {
-        const text = this.#outdatedText(question, changed);
-        const set =
-          text === undefined
-            ? diagrams.branch(question, BLOCK, PASS)
-            : this.unmodelled(text, `${question} after ${earlier.id}`);
-        return diagrams.choice(set, yes, no);
-      },
+    const askedAfter = (leaf: Leaf): Diagram =>
+      fold<Diagram>(diagrams, later, {
+        atEnd: (end) => end,
+        atBranch: ({ question }, no, yes) => diagrams.choice(this.#questionAfter(leaf, question, answerAfter), yes, no),
+      });
+    return fold<Diagram>(diagrams, earlier, {
+      atEnd: (end) => diagrams.series(end, isLeaf(end) && end.verdict === "pass" ? askedAfter(end) : later),
+      atBranch: ({ question }, no, yes) => diagrams.choice(diagrams.branch(question, BLOCK, PASS), yes, no),
     });
-    return diagrams.series(earlier, asked);
   }
 
-  #outdatedText(question: number, changed: ReadonlySet<string>): string | undefined {
+  /** The routes, as they arrived, for which the answer is yes once they have the leaf's settings. */
+  #questionAfter({ id, settings }: Leaf, question: number, answerAfter: AnswerAfter): Diagram {
+    const unchanged = this.diagrams.branch(question, BLOCK, PASS);
+    const meaning = `${question} after ${id}`;
+    const line = this.#lines.get(question);
+    if (line !== undefined) return id === PASS.id ? unchanged : this.unmodelled(line, meaning);
     const test = this.#tests.get(question);
-    if (test === undefined) return changed.size > 0 ? this.#lines.get(question) : undefined;
-    return changed.has(test.attribute) ? `a match on ${test.text} after an entry that changes it` : undefined;
+    const setting = test && settings[test.attribute];
+    if (test === undefined || setting === undefined) return unchanged;
+    const answer = answerAfter(test, setting);
+    if (answer === undefined) return this.unmodelled(`a match on ${test.text} after an entry that changes it`, meaning);
+    return { yes: PASS, no: BLOCK, unchanged }[answer];
   }
 }

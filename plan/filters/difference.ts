@@ -4,8 +4,9 @@
  */
 import type { Conditions } from "./conditions.ts";
 import { BLOCK, type Diagram, type Diagrams, type Outcome, PASS, TooComplexError } from "./diagrams.ts";
-import type { Difference, Fate, Packet, Route, Traffic } from "./filter-change.ts";
+import type { Attributes, Difference, Fate, Packet, Route, Traffic } from "./filter-change.ts";
 import { afterBits, leavesOf, leavesWhere, reachedLeaves, select, without } from "./sets.ts";
+import { valueIn } from "./routes/attributes.ts";
 import { settingsDifference } from "./routes/settings.ts";
 
 /** A set that may be empty, because no example was found. */
@@ -21,7 +22,6 @@ export interface Inputs {
   readonly describe: (set: Diagram) => Iterable<Traffic | Doubt>;
   /** The answers to the first questions, as 0 and 1. */
   readonly bitsOf: (sample: Packet | Route) => string;
-  readonly holds?: (question: number, sample: Packet | Route) => boolean | undefined;
 }
 
 export interface Comparison {
@@ -82,7 +82,9 @@ function compare(conditions: Conditions, comparison: Comparison): Difference {
     const change = changes.get(leaf);
     if (change === undefined) return [];
     const set = select(conditions.diagrams, fates, (node) => node === leaf);
-    return { ...change, ...describe(conditions, inputs, set) };
+    const found = describe(conditions, inputs, set);
+    // No route has two tags, for example.
+    return found.items.length + found.unknown.length === 0 ? [] : { ...change, ...found };
   });
   const withFate = (fate: Fate): readonly Described[] => described.filter((each) => each.fate === fate);
   const modifies = withFate("modified").flatMap(({ items, before, after }) =>
@@ -100,7 +102,10 @@ function compare(conditions: Conditions, comparison: Comparison): Difference {
     mayOpen: withFate("permitted").length > 0,
     fateOf: (sample) => {
       const rest = afterBits(fates, inputs.bitsOf(sample));
-      const leaves = reachedLeaves(rest, (question) => inputs.holds?.(question, sample));
+      const leaves = reachedLeaves(rest, (question) => {
+        const test = conditions.testAt(question);
+        return test?.holds(valueIn(sample as Attributes, test.attribute));
+      });
       const [fate = "unknown", other] = new Set(leaves.map(fateAt));
       return other === undefined ? fate : "unknown";
     },

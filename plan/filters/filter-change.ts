@@ -13,16 +13,26 @@ export type Packet = {
   readonly icmpCode?: number;
   /** A TCP segment with ACK or RST. Absent: the first segment of a connection. */
   readonly established?: true;
-};
+} & Pick<Attributes, "interfaces">;
 
-/** An attribute that is absent is empty, or has no part in the result. */
-export type Route = {
-  readonly prefix: string;
+export type Route = { readonly prefix: string } & Attributes;
+
+/** An attribute that is absent is empty or has its default value, or has no part in the result. */
+export type Attributes = {
   readonly asPath?: string;
   readonly communities?: readonly string[];
   readonly largeCommunities?: readonly string[];
   readonly extendedCommunities?: readonly string[];
+  /** Those of the next hops. */
+  readonly interfaces?: readonly string[];
   readonly protocol?: string;
+  readonly tag?: string;
+  readonly metric?: string;
+  readonly localPreference?: string;
+  readonly origin?: string;
+  readonly routeType?: string;
+  readonly sourceVrf?: string;
+  readonly rpki?: string;
 };
 
 /** A set of packets or routes, such as `tcp/22 from outside 198.51.100.0/24`. */
@@ -79,6 +89,8 @@ export interface FilterChange extends Difference {
   readonly event?: string | undefined;
   /** The changed nodes behind it. */
   readonly paths: readonly InstancePath[];
+  /** It selects packets for policy routing or NAT, and drops none. */
+  readonly isSelector?: boolean | undefined;
   /** The changes at its users say all that follows from it, so a plan leaves it out. */
   readonly isCovered?: boolean | undefined;
   /** Nothing uses it both before and after. An edited access list never counts, because a server may name it. */

@@ -2,9 +2,14 @@
 import { counted, namesText } from "../text/value-text.ts";
 import { TOO_LARGE } from "./difference.ts";
 import type { AttributeChange, FilterChange, Packet, Route, RoutingChange, Traffic } from "./filter-change.ts";
+import { attributeTexts } from "./routes/attributes.ts";
+import { onSides } from "./sides.ts";
 
 export const SHOWN_USERS = 3;
 const SHOWN_LINES = 5;
+
+/** It needs no example, as an expression does. */
+const PLAIN_QUALIFIER = / with(?:out)? (?!.* that match).*/u;
 
 const VERBS = { in: "accepts", out: "advertises" } as const;
 
@@ -21,8 +26,7 @@ export function headingText(subject: string, usedBy: readonly string[], most: nu
 /** A reader may see only the first few, so each kind of finding has one among them. */
 export function findingTexts(change: FilterChange | RoutingChange): readonly string[] {
   if (change.verdict === "same") return ["no effect on traffic"];
-  const direction = "sessions" in change ? change.sessions[0]?.direction : undefined;
-  const verb = direction === undefined ? "permits" : VERBS[direction];
+  const verb = verbOf(change);
   const kinds = [
     change.unknown.length === 0 ? [] : [unknownText(change)],
     change.permits.map((each) => `now ${verb} ${trafficText(each)}`),
@@ -39,6 +43,12 @@ export function summaryText(heading: string, findings: readonly string[]): strin
   return `${heading}: ${findings.slice(0, 2).join("; ")}${more}`;
 }
 
+function verbOf(change: FilterChange | RoutingChange): string {
+  const direction = "sessions" in change ? change.sessions[0]?.direction : undefined;
+  if (direction !== undefined) return VERBS[direction];
+  return change.isSelector === true ? "selects" : "permits";
+}
+
 function unknownText({ unknown, permits, denies, modifies }: FilterChange): string {
   const effect =
     permits.length + denies.length + modifies.length === 0 ? "the effect is unknown" : "further effects are unknown";
@@ -48,37 +58,22 @@ function unknownText({ unknown, permits, denies, modifies }: FilterChange): stri
 }
 
 function modificationText(change: AttributeChange): string {
-  const [before, after] = [change.before, change.after].map((lines) =>
-    lines.map((line) => JSON.stringify(line)).join(", "),
-  );
+  const { before, after } = onSides((side) => change[side].map((line) => JSON.stringify(line)).join(", "));
   const routes = trafficText(change);
-  if (before === "") return `now applies ${after ?? ""} to ${routes}`;
-  if (after === "") return `no longer applies ${before ?? ""} to ${routes}`;
-  return `now applies ${after ?? ""} instead of ${before ?? ""} to ${routes}`;
+  if (before === "") return `now applies ${after} to ${routes}`;
+  if (after === "") return `no longer applies ${before} to ${routes}`;
+  return `now applies ${after} instead of ${before} to ${routes}`;
 }
 
 function trafficText({ text, example }: Traffic): string {
-  const sample = "prefix" in example ? routeText(example) : packetText(example);
-  const isItsOwnExample =
-    "prefix" in example && [sample, example.prefix].includes(text.replace(/ with(?:out)? community .*/u, ""));
-  return isItsOwnExample ? text : `${text}, for example ${sample}`;
+  if (!("prefix" in example)) return `${text}, for example ${packetText(example)}`;
+  const isItsOwnExample = text.replace(PLAIN_QUALIFIER, "") === example.prefix;
+  return isItsOwnExample ? text : `${text}, for example ${routeText(example)}`;
 }
 
-function routeText({
-  prefix,
-  asPath,
-  protocol,
-  communities = [],
-  largeCommunities = [],
-  extendedCommunities = [],
-}: Route): string {
-  const all = [...communities, ...largeCommunities, ...extendedCommunities];
-  const attributes = [
-    ...(protocol === undefined ? [] : [protocol]),
-    ...(asPath === undefined ? [] : [`AS path ${asPath}`]),
-    ...(all.length === 0 ? [] : [`community ${all.join(" ")}`]),
-  ];
-  return attributes.length === 0 ? prefix : `${prefix} (${attributes.join(", ")})`;
+function routeText(route: Route): string {
+  const attributes = attributeTexts(route);
+  return attributes.length === 0 ? route.prefix : `${route.prefix} (${attributes.join(", ")})`;
 }
 
 /** As in a packet capture: `tcp 192.0.2.1:49152 > 203.0.113.1:22`. */

@@ -4,7 +4,7 @@ import type { AttributeTest, Conditions } from "../../plan/filters/conditions.ts
 import { BLOCK, type Diagram, PASS } from "../../plan/filters/diagrams.ts";
 import { bitsOfPrefix, bitsSet, versionOf } from "../../plan/filters/fields.ts";
 import { VERSION_BIT, routeSet } from "../../plan/filters/prefix-rule.ts";
-import { asPathMatches, hasCommunity, hasProtocol } from "../../plan/filters/routes/attribute-tests.ts";
+import { asPathMatches, hasMember, hasValue } from "../../plan/filters/routes/attribute-tests.ts";
 import { versionOfFamily } from "../../plan/filters/routes/routing-changes.ts";
 import { routeConditions, setting, together } from "../../plan/filters/routes/settings.ts";
 import { inPairs, intersection, union, without } from "../../plan/filters/sets.ts";
@@ -39,7 +39,6 @@ export class PolicyDiagrams {
   readonly conditions: Conditions = routeConditions();
   readonly #objects: FilterObjects;
   readonly #byName: ReadonlyMap<string, FilterObject>;
-  readonly #protocols = new Map<string, Diagram>();
   readonly #lists = new Map<string, Diagram>();
 
   constructor(objects: FilterObjects) {
@@ -93,12 +92,8 @@ export class PolicyDiagrams {
     });
   }
 
-  /** A route has one protocol, so each new one excludes the earlier ones. */
   protocol(name: string): Diagram {
-    const { diagrams } = this.conditions;
-    return getOrCreate(this.#protocols, name, () =>
-      without(diagrams, this.conditions.test(hasProtocol(name)), union(diagrams, [...this.#protocols.values()])),
-    );
+    return this.conditions.test(hasValue("protocol", name));
   }
 
   #listOf(kind: FilterKind, spec: unknown, orLonger: boolean): Diagram | undefined {
@@ -190,8 +185,8 @@ export class PolicyDiagrams {
 }
 
 function communityTest(member: string): AttributeTest {
-  if (member.startsWith("large:")) return hasCommunity("largeCommunities", member.slice("large:".length));
-  return hasCommunity(member.startsWith("target:") ? "extendedCommunities" : "communities", member);
+  if (member.startsWith("large:")) return hasMember("largeCommunities", member.slice("large:".length));
+  return hasMember(member.startsWith("target:") ? "extendedCommunities" : "communities", member);
 }
 
 /** `64500 .*` becomes `^64500_`. */

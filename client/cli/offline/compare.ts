@@ -1,22 +1,11 @@
 import type { Command } from "commander";
-import type { ReadTree } from "../../../codec/data-scope.ts";
-import type { Diagnostic } from "../../../model/diagnostic.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import type { Schema } from "../../../model/schema.ts";
-import type { DataTree } from "../../../model/tree.ts";
 import type { ServerDefaultsMode } from "../../../plan/compare/compare.ts";
-import { applyOperations } from "../../../plan/compare/apply-operations.ts";
-import { compareGoal } from "../../../plan/device/compare-device.ts";
-import { DesiredScope } from "../../../plan/device/scope/desired-scope.ts";
-import { plainDevice } from "../../../plan/device/device-words.ts";
-import { endangeredNodes } from "../../../plan/device/scope/unmanaged-guard.ts";
-import { withoutReserved } from "../../../plan/device/without-nodes.ts";
-import { unmanagedDeletes } from "../../../plan/section/scope-checks.ts";
-import { type Finding, isUndecided } from "../../../plan/finding.ts";
+import { isUndecided } from "../../../plan/finding.ts";
 import { type Operation, operationPath } from "../../../plan/operation.ts";
 import { operationToLine } from "../../../plan/documents/operation-json.ts";
 import { sentSecrets } from "../../../plan/device/secrets/written-secrets.ts";
-import { orderOperations } from "../../../plan/order/order.ts";
 import {
   PROTOCOL_FORMS,
   type PlannedOperations,
@@ -30,9 +19,9 @@ import { PROTOCOL_NAMES, wholeListLines } from "../plans/request-text.ts";
 import type { Session } from "../session.ts";
 import { type CliRun, addCommand, argument, choice, option, repeated } from "../command.ts";
 import { TOLERANT_READ, fitting, formatOfFile, readSaved } from "./data-file.ts";
+import { type Compared, type ComparisonOptions, compareFiles } from "./compare-files.ts";
 import type { ComparedChange, ComparedEffects, FilterReport } from "./compared-effects.ts";
 import { reportWarnings } from "./findings.ts";
-import { secretConcealer } from "./marked-secrets.ts";
 import {
   type SchemaOptions,
   capabilitiesOption,
@@ -48,10 +37,7 @@ import { findingNote } from "../../../plan/review/notes.ts";
 import type { TypedReading, TypedTree } from "./typed-file.ts";
 import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
-interface CompareOptions extends SchemaOptions, ProfileOptions {
-  readonly defaults: ServerDefaultsMode;
-  readonly allowDeleteUnmanaged?: readonly string[];
-  readonly as: "ops" | ProtocolForm;
+interface CompareOptions extends SchemaOptions, ProfileOptions, ComparisonOptions {
   readonly effects?: boolean;
 }
 
@@ -159,50 +145,6 @@ async function readConfiguration(
   return fitting(read, file, reading.role === "observed" ? TOLERANT_READ : undefined);
 }
 
-interface FileComparison {
-  readonly observed: DataTree;
-  readonly expected: DataTree;
-  readonly clear: Compared;
-  /** With secrets redacted. */
-  readonly shown: Compared;
-  readonly scopeErrors: readonly Diagnostic[];
-}
-
-function compareFiles(
-  whole: DataTree,
-  read: ReadTree,
-  profile: DeviceProfile | undefined,
-  options: CompareOptions,
-): FileComparison {
-  const { unmanaged = [], readWarnings = [] } = read;
-  const device = profile === undefined ? plainDevice : { ...plainDevice, quirks: profile.quirks };
-  const scope = new DesiredScope(profile, unmanaged, [whole]);
-  const [desired, observed] = [scope.index.prune(whole), withoutReserved(read, device.quirks)];
-  const between = (one: DataTree, other: DataTree): Compared => {
-    const compared = compareGoal(one, other, { defaultsMode: options.defaults, device });
-    const ordered = orderOperations(one.schema, compared.operations, { softReferences: device.quirks.softReferences });
-    return { operations: ordered.operations, findings: [...compared.findings, ...ordered.findings] };
-  };
-  const clear = between(desired, observed);
-  const { operations } = clear;
-  const conceal = secretConcealer([desired, observed], profile);
-  const shown = operations.length + clear.findings.length === 0 ? clear : between(conceal(desired), conceal(observed));
-  const expected = applyOperations(observed, operations);
-  const endangered = endangeredNodes({ planned: observed, expected, operations }, unmanaged, options.as);
-  const findings = [
-    ...shown.findings,
-    ...scope.findings(whole, new Set(endangered.keys())),
-    ...readWarnings.map((warning): Finding => ({ kind: "read-warning", ...warning })),
-  ];
-  return {
-    observed,
-    expected,
-    clear,
-    shown: { ...shown, findings },
-    scopeErrors: unmanagedDeletes(endangered, options.allowDeleteUnmanaged ?? [], observed.schema),
-  };
-}
-
 const UNKNOWN = ", but some nodes cannot be compared";
 
 function isAllKnown({ findings }: Compared): boolean {
@@ -222,11 +164,6 @@ function sendable(clear: Compared, shown: Compared): readonly Operation[] {
     throw new CliError({ code: "not-expressible", message, remedy });
   }
   return operations;
-}
-
-interface Compared {
-  readonly operations: readonly Operation[];
-  readonly findings: readonly Finding[];
 }
 
 /** With `effects`, their sentences take the place of the operations in the text. */

@@ -132,16 +132,17 @@ function attachedPlaces(platform: Platform, configs: Sides<AclConfig>): readonly
 function placeDoubt(
   platform: Platform,
   label: string,
-  { before, after }: Sides<ListUse | undefined>,
+  uses: Sides<ListUse | undefined>,
   isBlockGone: boolean,
 ): string | undefined {
   if (isBlockGone && label.startsWith("line ")) return "another grouping of the terminal lines";
   const isBuiltIn = (use: ListUse | undefined): boolean =>
     use === undefined || use.name === "default-control-plane-acl";
-  if (platform === "eos" && label.includes("control-plane") && (isBuiltIn(before) || isBuiltIn(after)))
+  if (platform === "eos" && label.includes("control-plane") && Object.values(uses).some(isBuiltIn))
     return "the built-in list of the control plane";
-  const [old, next] = [before, after].map((use) => use && shownLine(use.line).endsWith(" vrf-also"));
-  return old !== undefined && next !== undefined && old !== next ? "vrf-also" : undefined;
+  if (uses.before === undefined || uses.after === undefined) return undefined;
+  const coversVrfs = ({ line }: ListUse): boolean => shownLine(line).endsWith(" vrf-also");
+  return coversVrfs(uses.before) === coversVrfs(uses.after) ? undefined : "vrf-also";
 }
 
 /** Such a line may name its list in several ways, and the service may go with it. */

@@ -3,7 +3,7 @@ import type { AttributeTest, Conditions } from "../conditions.ts";
 import { type Diagram, type Diagrams, PASS } from "../diagrams.ts";
 import { type Bits, bitsOfPrefix } from "../fields.ts";
 import { routeSet } from "../prefix-rule.ts";
-import { asPathMatches, communitiesMatch, hasCommunity } from "../routes/attribute-tests.ts";
+import { asPathMatches, communitiesMatch, hasMember } from "../routes/attribute-tests.ts";
 import { union } from "../sets.ts";
 import { takeAddress } from "./acl-words.ts";
 import type { Platform } from "./platforms.ts";
@@ -52,11 +52,16 @@ function unquoted(rule: string): string {
 
 /** A route needs all its communities. */
 export function communityRule(conditions: Conditions, platform: Platform, rule: string): Diagram | undefined {
-  const words = rule.toLowerCase().split(" ");
-  if (words.includes("internet")) return words.length === 1 && platform !== "eos" ? PASS : undefined;
-  const names = words.map(communityName);
-  const isKnown = names.every((name) => /^\d+:\d+$/u.test(name) || [...WELL_KNOWN.values()].includes(name));
-  return isKnown ? conditions.allOf(names.map((name) => hasCommunity("communities", name))) : undefined;
+  if (rule.toLowerCase() === "internet" && platform !== "eos") return PASS;
+  const names = communityNames(rule);
+  return names && conditions.allOf(names.map((name) => hasMember("communities", name)));
+}
+
+/** Undefined unless each word is a community. */
+export function communityNames(text: string): readonly string[] | undefined {
+  const names = text.toLowerCase().split(" ").map(communityName);
+  const isKnown = (name: string): boolean => /^\d+:\d+$/u.test(name) || [...WELL_KNOWN.values()].includes(name);
+  return names.every(isKnown) ? names : undefined;
 }
 
 /** Without `ip bgp-community new-format`, IOS prints a community as one number. */
@@ -67,13 +72,13 @@ function communityName(word: string): string {
 
 export function largeCommunityRule(conditions: Conditions, rule: string): Diagram | undefined {
   if (!/^\d+:\d+:\d+(?: \d+:\d+:\d+)*$/u.test(rule)) return undefined;
-  return conditions.allOf(rule.split(" ").map((each) => hasCommunity("largeCommunities", each)));
+  return conditions.allOf(rule.split(" ").map((each) => hasMember("largeCommunities", each)));
 }
 
 export function extendedCommunityRule(conditions: Conditions, rule: string): Diagram | undefined {
   const values = rule.toLowerCase().match(/(?:rt|soo) [\d.]+:\d+/gu) ?? [];
   if (values.join(" ") !== rule.toLowerCase()) return undefined;
-  return conditions.allOf(values.map((each) => hasCommunity("extendedCommunities", each)));
+  return conditions.allOf(values.map((each) => hasMember("extendedCommunities", each)));
 }
 
 /** FRR's own form: the prefix and all longer ones, or with `exact-match` that prefix alone. */

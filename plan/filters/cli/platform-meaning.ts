@@ -2,12 +2,14 @@
 import { getOrCreate, groupBy } from "../../../model/grouped.ts";
 import type { Filters, LineMeaning } from "../../cli/policy/filters.ts";
 import type { FilterName, FilterPart, PolicyLine } from "../../cli/policy/policy-lines.ts";
-import type { Conditions } from "../conditions.ts";
+import type { AttributeTest, Conditions } from "../conditions.ts";
 import { BLOCK, type Diagram, PASS } from "../diagrams.ts";
 import { bitsSet } from "../fields.ts";
+import { type PacketRule, permittedPackets } from "../packets/packet-rules.ts";
 import { VERSION_BIT, prefixRule } from "../prefix-rule.ts";
 import { setting, together } from "../routes/settings.ts";
-import { intersection } from "../sets.ts";
+import { intersection, union } from "../sets.ts";
+import { answerAfter, clauseTests } from "./attribute-clauses.ts";
 import * as rules from "./list-rules.ts";
 import type { Platform } from "./platforms.ts";
 
@@ -18,6 +20,10 @@ export interface MeaningContext {
   readonly conditions: Conditions;
   readonly platform: Platform;
   readonly purposeOf: (list: FilterName) => Purpose;
+  /** The map is used only for policy routing or NAT. */
+  readonly selectsPackets: (map: FilterName) => boolean;
+  /** Of an IPv4 access list. */
+  readonly packetRules: (name: string) => readonly PacketRule[];
   /** A line changes what a missing filter does. */
   readonly missingPolicy: string | undefined;
   /** The lines of a block that seems to define this filter, in a form that the profile does not know. */
@@ -28,6 +34,7 @@ export interface MeaningContext {
 
 /** The clauses that test a route with a list in the usual way. */
 const LIST_MATCH = /^match (?:(?<version>ip|ipv6) address|as-path|community|extcommunity|large-community) /u;
+const PACKET_MATCH = /^match ip address (?!prefix-list )/u;
 const EXPANDED = /-list (?:expanded|regexp|[1-5]\d\d) /u;
 
 export class PlatformMeaning implements LineMeaning {
@@ -50,6 +57,21 @@ export class PlatformMeaning implements LineMeaning {
   }
 
   match(line: PolicyLine, filters: Filters): Diagram {
+    const { conditions, platform, selectsPackets } = this.#context;
+    const tests = clauseTests(platform, line.text);
+    if (line.part !== undefined && selectsPackets(line.part.filter)) return this.#packetMatch(line, tests);
+    return tests === undefined ? this.#listMatch(line, filters) : conditions.anyOf(tests);
+  }
+
+  #packetMatch({ text, uses }: PolicyLine, tests: readonly AttributeTest[] = []): Diagram {
+    const { conditions, packetRules } = this.#context;
+    if (tests[0]?.attribute === "interfaces") return conditions.anyOf(tests);
+    if (!PACKET_MATCH.test(text)) return conditions.unmodelled(text);
+    const lists = uses.map(({ name }) => permittedPackets(conditions, packetRules(name)));
+    return union(conditions.diagrams, lists);
+  }
+
+  #listMatch(line: PolicyLine, filters: Filters): Diagram {
     const { conditions, platform } = this.#context;
     const { diagrams } = conditions;
     const { text, uses } = line;
@@ -80,10 +102,11 @@ export class PlatformMeaning implements LineMeaning {
     return this.#context.conditions.diagrams.passWith(Object.fromEntries(attributes));
   }
 
-  /** On EOS, a later entry tests the route as it arrived. */
+  /** A later entry tests the route as it arrived on EOS, and as it was changed on FRR. For others that is not established. */
   series(earlier: Diagram, later: Diagram): Diagram {
     const { conditions, platform } = this.#context;
-    return (platform === "eos" ? conditions.diagrams : conditions).series(earlier, later);
+    if (platform === "eos") return conditions.diagrams.series(earlier, later);
+    return conditions.series(earlier, later, platform === "frr" ? answerAfter : undefined);
   }
 
   afterLastEntry({ text }: PolicyLine): Diagram {

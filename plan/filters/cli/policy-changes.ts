@@ -6,9 +6,10 @@ import { type Channel, Channels, peerKey } from "../../cli/policy/channels.ts";
 import { type FilterName, type PeerScope, type PolicyLine, PolicyReader } from "../../cli/policy/policy-lines.ts";
 import type { Gate, RoutingPolicy } from "../../cli/policy/routing-policy.ts";
 import type { Diagram } from "../diagrams.ts";
-import { unknownDifference } from "../difference.ts";
+import { differenceOf, unknownDifference } from "../difference.ts";
 import type { IpVersion } from "../fields.ts";
-import type { FilterChange, FilterChanges, Session } from "../filter-change.ts";
+import type { Difference, FilterChange, FilterChanges, Session } from "../filter-change.ts";
+import { packetInputs } from "../packets/describe-packets.ts";
 import { type PolicyUser, compareRoutes, routingChanges, versionOfFamily } from "../routes/routing-changes.ts";
 import { SIDES, type Side, existenceEvent, onSides } from "../sides.ts";
 import type { CliChange } from "./acl-changes.ts";
@@ -43,16 +44,13 @@ export function policyChanges(change: CliChange, source: PolicySource): FilterCh
 
 function ownChange(sides: PolicySides, { filter, paths }: Edit, users: readonly PolicyUser[]): FilterChange {
   const { policies } = sides;
-  const families = users.flatMap(({ versions, session }) => versions ?? versionOfFamily(session?.family ?? "") ?? []);
-  const diagramOn = (side: Side): Diagram => policies[side].filters.diagramOf(filter);
-  const difference = compareRoutes(sides.conditions, sides.versionsOf(filter, families), diagramOn);
   const event = existenceEvent(onSides((side) => policies[side].filters.has(filter.id)));
   const strays = sides.strayUsesOf(filter);
   const usedBy = [...new Set([...policies.after.filters.usersOf(filter.id).map(userText), ...strays])];
   const forPackets = sides.endUsers(filter).some((text) => PACKET_LINE.test(text));
   const hasOtherUses = forPackets || strays.length > 0;
   return {
-    ...(forPackets && difference.verdict !== "same" ? unknownDifference(["policy routing and NAT"]) : difference),
+    ...(forPackets ? selectorDifference(sides, filter) : routeDifference(sides, filter, users)),
     kind: filter.source.kind,
     name: filter.name,
     usedBy,
@@ -61,6 +59,26 @@ function ownChange(sides: PolicySides, { filter, paths }: Edit, users: readonly 
     isCovered: users.length > 0 && !hasOtherUses,
     isIdle: users.length === 0 && !hasOtherUses && (usedBy.length === 0 || event !== undefined),
   };
+}
+
+function routeDifference(sides: PolicySides, filter: FilterName, users: readonly PolicyUser[]): Difference {
+  const families = users.flatMap(({ versions, session }) => versions ?? versionOfFamily(session?.family ?? "") ?? []);
+  const diagramOn = (side: Side): Diagram => sides.policies[side].filters.diagramOf(filter);
+  return compareRoutes(sides.conditions, sides.versionsOf(filter, families), diagramOn);
+}
+
+/** For policy routing or NAT. Either may drop what it selects, so any difference may let more through. */
+function selectorDifference(sides: PolicySides, filter: FilterName): Difference & Pick<FilterChange, "isSelector"> {
+  const { conditions, policies } = sides;
+  if (!sides.selectsPackets(filter)) {
+    const forRoutes = routeDifference(sides, filter, []);
+    return forRoutes.verdict === "same" ? forRoutes : unknownDifference(["policy routing and NAT"]);
+  }
+  const difference = differenceOf(conditions, () => ({
+    ...onSides((side) => policies[side].filters.diagramOf(filter)),
+    inputs: packetInputs(conditions, "ipv4"),
+  }));
+  return { ...difference, isSelector: true, mayOpen: difference.verdict !== "same" };
 }
 
 /** Undefined unless its filters may differ. A new or lost session, or a new line, is no effect of a filter. */

@@ -13,7 +13,9 @@ import type { IpVersion } from "../fields.ts";
 import { routeConditions } from "../routes/settings.ts";
 import { SIDES, type Side, type Sides, onSides } from "../sides.ts";
 import type { CliChange } from "./acl-changes.ts";
+import { AclConfig } from "./acl-config.ts";
 import { PlatformMeaning, type Purpose } from "./platform-meaning.ts";
+import type { Platform } from "./platforms.ts";
 import { changedPolicyLines, exactLines } from "./route-lines.ts";
 
 export interface Edit {
@@ -38,6 +40,8 @@ export class PolicySides {
   /** For each filter, the edits that may change its result. */
   readonly #editsBehind = new Map<string, Edit[]>();
   readonly #after: DataTree;
+  readonly #platform: Platform;
+  readonly #selectors = new Map<string, boolean>();
   readonly #purposes = new Map<string, Purpose>();
   /** The lines that seem to name a filter, but are not among the profile's `uses`, by that name. */
   readonly #strayUses: ReadonlyMap<string, readonly string[]>;
@@ -46,9 +50,11 @@ export class PolicySides {
     const { platform, root, trees } = change;
     const { conditions } = this;
     this.#after = trees.after;
+    this.#platform = platform;
     const lines = onSides((side) => exactLines(platform, reader.readConfiguration(root, trees[side])));
     const rules = new Map<string, Diagram>();
     this.policies = onSides((side) => {
+      let lists: AclConfig | undefined;
       const meaning = new PlatformMeaning({
         conditions,
         platform,
@@ -56,6 +62,9 @@ export class PolicySides {
         missingPolicy: platform === "eos" ? missingPolicyLine(change, side) : undefined,
         unreadLines: unreadDefinitions(change, side, reader),
         purposeOf: (list) => this.purposeOf(list),
+        selectsPackets: (map) => this.selectsPackets(map),
+        packetRules: (name) =>
+          (lists ??= new AclConfig(platform, root, trees[side])).rulesOf({ version: "ipv4", name }),
       });
       return new RoutingPolicy(reader.source.peers, new Filters(conditions.diagrams, meaning), lines[side]);
     });
@@ -93,6 +102,15 @@ export class PolicySides {
       const texts = this.endUsers(filter);
       if (texts.every((text) => text.startsWith("router bgp ") && !text.includes(" redistribute "))) return "bgp";
       return texts.every((text) => ROUTING_LINE.test(text)) ? "routes" : "packets";
+    });
+  }
+
+  /** An IOS map whose only users are IPv4 policy routing and NAT. */
+  selectsPackets(filter: FilterName): boolean {
+    return getOrCreate(this.#selectors, filter.id, () => {
+      if (this.#platform !== "ios" || filter.source.clauses === undefined) return false;
+      const texts = this.endUsers(filter);
+      return texts.length > 0 && texts.every((text) => PACKET_LINE.test(text) && !text.includes("ipv6 "));
     });
   }
 

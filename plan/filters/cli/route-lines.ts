@@ -3,20 +3,12 @@ import type { PolicySource } from "../../../codec/cli/policy-source.ts";
 import type { FilterName, PeerFact, PolicyLine } from "../../cli/policy/policy-lines.ts";
 import { groupBy } from "../../../model/grouped.ts";
 import { type PlacedLine, nestedText } from "../../cli/placed-lines.ts";
-import type { Attribute } from "../conditions.ts";
+import { attributeOf } from "./attribute-clauses.ts";
 import type { Platform } from "./platforms.ts";
 
 const ENTRY = /(?: (?<seq>\d+))? (?<action>permit|deny) +(?<rule>.*)$/u;
 const IN_BLOCK = String.raw`(?<name>\S+) (?:> )?(?:\d+ )?(?<action>permit|deny) `;
 const NO_CLAUSE = /^(?:description\b|remark\b|!)/u;
-
-/** The settings of one attribute may have several keywords. */
-const ATTRIBUTES: readonly (readonly [RegExp, Attribute])[] = [
-  [/^set (?:community|comm-list) /u, "communities"],
-  [/^set large-?comm/u, "largeCommunities"],
-  [/^set ext(?:ended-)?comm/u, "extendedCommunities"],
-  [/^set as-path /u, "asPath"],
-];
 
 /**
  * The order of commands needs only the lines that a router prints. A file that a person wrote may also have list entries
@@ -41,18 +33,38 @@ export function exactLines(platform: Platform, lines: readonly PolicyLine[]): re
     const filter = line.unnumberedIn ?? (isStrange(line) ? line.part?.filter : undefined);
     return filter === undefined ? asClauses(withPrintedFamily(platform, line)) : [numbered(line, filter, places)];
   });
-  if (platform === "ios") return withJoinedMatches(exact);
-  return platform === "eos" ? withEosInheritance(exact) : exact;
+  const joined = withJoinedValues(exact);
+  if (platform === "ios") return withJoinedMatches(joined);
+  return platform === "eos" ? withEosInheritance(joined) : joined;
 }
 
-/** IOS joins the `match` lines of one type in an entry, and one of their lists must match. The first line gets them all. */
+/** IOS joins the `match` lines of one type in an entry, and one of their lists must match. */
 function withJoinedMatches(lines: readonly PolicyLine[]): readonly PolicyLine[] {
-  const matches = lines.filter(({ part, uses }) => part?.role === "match" && uses[0]?.isVariant === false);
+  const typeOf = ({ uses: [use] }: PolicyLine): string | undefined =>
+    use?.isVariant === false ? use.source.kind : undefined;
+  return joinedBy(lines, typeOf, (same) => ({ uses: same.flatMap(({ uses }) => uses) }));
+}
+
+/** `match tag 1` and `match tag 2` in one entry become `match tag 1 2`. */
+function withJoinedValues(lines: readonly PolicyLine[]): readonly PolicyLine[] {
+  return joinedBy(
+    lines,
+    ({ text }) => attributeOf(text),
+    (same) => ({ text: same.map(({ text }, at) => (at === 0 ? text : text.replace(/^match \S+ /u, ""))).join(" ") }),
+  );
+}
+
+/** Of the `match` lines of one entry and type, the first stands for all. */
+function joinedBy(
+  lines: readonly PolicyLine[],
+  typeOf: (line: PolicyLine) => string | undefined,
+  join: (same: readonly PolicyLine[]) => Partial<PolicyLine>,
+): readonly PolicyLine[] {
+  const matches = lines.filter((line) => line.part?.role === "match" && typeOf(line) !== undefined);
   const joined = new Map<PolicyLine, PolicyLine>();
-  for (const [first, ...others] of groupBy(matches, ({ part, uses }) =>
-    [part?.filter.id, part?.seq, uses[0]?.source.kind].join(),
-  )) {
-    joined.set(first, { ...first, uses: [first, ...others].flatMap(({ uses }) => uses) });
+  for (const same of groupBy(matches, (line) => [line.part?.filter.id, line.part?.seq, typeOf(line)].join())) {
+    const [first, ...others] = same;
+    joined.set(first, { ...first, ...join(same) });
     for (const line of others) joined.set(line, { ...line, part: line.part && { ...line.part, role: undefined } });
   }
   return lines.map((line) => joined.get(line) ?? line);
@@ -92,7 +104,7 @@ function asClauses(line: PolicyLine): readonly PolicyLine[] {
   const { part, text } = line;
   if (part?.seq === undefined) return [line];
   if (part.role === "set") {
-    const value = ATTRIBUTES.find(([keywords]) => keywords.test(text))?.[1] ?? part.value;
+    const value = attributeOf(text) ?? part.value;
     return [{ ...line, part: { ...part, value } }];
   }
   if (part.role !== undefined || NO_CLAUSE.test(text)) return [line];

@@ -43,7 +43,7 @@ export function compareRules(
       return inPairs(entries, (a, b) => diagrams.first(a, b)) ?? NO_MATCH;
     };
     const decided = union(diagrams, old.slice(0, start).filter(matters).map(inScope));
-    return { before: diagramOf(old), after: diagramOf(next), inputs: packetInputs(diagrams, version), decided };
+    return { before: diagramOf(old), after: diagramOf(next), inputs: packetInputs(conditions, version), decided };
   });
 }
 
@@ -55,7 +55,8 @@ function commonStart(old: readonly PacketRule[], next: readonly PacketRule[]): n
 
 /** Without these rules, both lists are the same. */
 function changedRules(old: readonly PacketRule[], next: readonly PacketRule[]): readonly PacketRule[] {
-  const [earlier, later] = [firstOfEach(old), firstOfEach(next)];
+  const earlier = firstOfEach(old);
+  const later = firstOfEach(next);
   const places = new Map(earlier.map(({ identity }, at) => [identity, at]));
   const kept = new Set(longestIncreasing(later.flatMap(({ identity }) => places.get(identity) ?? [])));
   return [...earlier.filter((_rule, at) => !kept.has(at)), ...later.filter(({ identity }) => !places.has(identity))];

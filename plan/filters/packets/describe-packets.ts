@@ -1,8 +1,10 @@
 /** A set of packets as disjoint products of its fields, each with an example: `tcp/22 from outside 198.51.100.0/24`. */
+import type { Conditions } from "../conditions.ts";
 import { type Diagram, type Diagrams, PASS } from "../diagrams.ts";
 import type { Inputs } from "../difference.ts";
 import { type IpVersion, type Range, bitsOfAddress, endOf, numberBits, rangesOf } from "../fields.ts";
 import type { Packet, Traffic } from "../filter-change.ts";
+import { withAttributes } from "../routes/describe-attributes.ts";
 import { partsOf, without } from "../sets.ts";
 import { type Addresses, addressesText, exampleAddress } from "./describe-addresses.ts";
 import { HEADER, NUMBER_FIELDS, type NumberField, PROTOCOLS } from "./packet-rules.ts";
@@ -30,10 +32,13 @@ const EXAMPLE_NUMBERS: Readonly<Record<NumberField, readonly number[]>> = {
 
 const ICMPV6_TYPES = [128, 129, 1];
 
-export function packetInputs(diagrams: Diagrams, version: IpVersion): Inputs {
+export function packetInputs(conditions: Conditions, version: IpVersion): Inputs {
+  const { diagrams } = conditions;
+  const describeBits = (set: Diagram): Iterable<Traffic> =>
+    productsOf(diagrams, set, FIELDS).map((each) => traffic(diagrams, version, each as Product));
   return {
     all: PASS,
-    describe: (set) => productsOf(diagrams, set, FIELDS).map((each) => traffic(diagrams, version, each as Product)),
+    describe: (set) => withAttributes(conditions, set, describeBits),
     bitsOf: (sample) => ("prefix" in sample ? "" : headerBits(sample, version)),
   };
 }

@@ -10,7 +10,7 @@ import { Diagrams } from "../diagrams.ts";
 import { unknownDifference } from "../difference.ts";
 import type { IpVersion } from "../fields.ts";
 import type { Difference, FilterChange } from "../filter-change.ts";
-import { type Side, type Sides, attachmentEvent, existenceEvent } from "../sides.ts";
+import { type Side, type Sides, attachmentEvent, existenceEvent, onSides } from "../sides.ts";
 import { compareRules } from "./compare-rules.ts";
 import { type PacketRule, ruleForAll } from "./packet-rules.ts";
 
@@ -50,61 +50,73 @@ export interface AccessLists {
   readonly possibleRules?: (version: IpVersion) => { readonly rule: PacketRule; readonly reason: string } | undefined;
 }
 
+interface EditedPlace extends Place {
+  readonly edited: readonly EditedList[];
+}
+
+type CompareLists = (version: IpVersion, names: Sides<string | undefined>) => Difference;
+
 export function listId({ version, name }: ListName): string {
   return `${version} ${name}`;
 }
 
 export function listChanges(lists: AccessLists): readonly FilterChange[] {
   const conditions = new Conditions(new Diagrams(true));
+  const compare: CompareLists = (version, names) => compareLists(conditions, lists, version, names);
   const edited = new Map(lists.edited.map((each) => [listId(each), each]));
-  const editedAt = ({ version, names }: Place): readonly EditedList[] =>
-    [...new Set([names.before, names.after])].flatMap(
-      (name) => edited.get(listId({ version, name: name ?? "" })) ?? [],
-    );
-  const isKept = ({ names, doubt }: Place): boolean => names.before === names.after && doubt === undefined;
-  const places = lists.places.filter((place) => !isKept(place) || editedAt(place).length > 0);
-  const moved = new Set(places.filter((place) => !isKept(place)).flatMap(editedAt));
-  const own = lists.edited.flatMap((list): readonly FilterChange[] => {
-    const kept = places.filter((place) => isKept(place) && editedAt(place).includes(list));
-    const usedBy = [...labelsOf(kept), ...list.otherUses];
-    // The places that gain or lose a new or deleted list say all about it.
-    if (usedBy.length === 0 && moved.has(list) && !(list.exists.before && list.exists.after)) return [];
-    const event = existenceEvent(list.exists);
-    const names = { before: list.name, after: list.name };
-    const difference = compareLists(conditions, lists, list.version, names);
-    const isCovered = usedBy.length === 0 && moved.has(list);
-    const isIdle =
-      event === "created" ? kept.length === 0 && !list.wasNamed : event === "deleted" && usedBy.length === 0;
-    return [
-      {
-        ...difference,
-        kind: kindOf(list.version),
-        name: list.name,
-        usedBy,
-        event,
-        paths: list.paths,
-        isCovered,
-        isIdle,
-      },
-    ];
+  const places = lists.places.map((place) => ({ ...place, edited: editedAt(place, edited) }));
+  const kept = places.filter((place) => isKept(place) && place.edited.length > 0);
+  const others = places.filter((place) => !isKept(place));
+  const moved = new Set(others.flatMap((place) => place.edited));
+  const own = lists.edited.flatMap((list) => {
+    const ownPlaces = kept.filter((place) => place.edited.includes(list));
+    return editedChange(list, ownPlaces, moved.has(list), compare) ?? [];
   });
-  const pairs = groupBy(
-    places.filter((place) => !isKept(place)),
-    ({ version, names, doubt, isNew }) => JSON.stringify([version, names.before, names.after, doubt, isNew]),
+  const pairs = groupBy(others, ({ version, names, doubt, isNew }) =>
+    JSON.stringify([version, names.before, names.after, doubt, isNew]),
   );
-  const attached = pairs.map((same): FilterChange => {
-    const [{ version, names, doubt, isNew }] = same;
-    return {
-      ...(doubt === undefined ? compareLists(conditions, lists, version, names) : unknownDifference([doubt])),
-      kind: kindOf(version),
-      name: names.after ?? names.before ?? "",
-      usedBy: labelsOf(same),
-      event: attachmentEvent(names),
-      isIdle: isNew,
-      paths: [...same.flatMap(({ paths }) => paths), ...editedAt(same[0]).flatMap(({ paths }) => paths)],
-    };
-  });
-  return [...own, ...attached];
+  return [...own, ...pairs.map((same) => attachedChange(same, compare))];
+}
+
+function isKept({ names, doubt }: Place): boolean {
+  return names.before === names.after && doubt === undefined;
+}
+
+function editedAt({ version, names }: Place, edited: ReadonlyMap<string, EditedList>): readonly EditedList[] {
+  const distinct = [...new Set([names.before, names.after])].filter((name) => name !== undefined);
+  return distinct.flatMap((name) => edited.get(listId({ version, name })) ?? []);
+}
+
+/** `isMoved`: a place gains or loses it. */
+function editedChange(
+  list: EditedList,
+  kept: readonly Place[],
+  isMoved: boolean,
+  compare: CompareLists,
+): FilterChange | undefined {
+  const { version, name, paths } = list;
+  const usedBy = [...labelsOf(kept), ...list.otherUses];
+  const event = existenceEvent(list.exists);
+  const isCovered = usedBy.length === 0 && isMoved;
+  // The places that gain or lose a new or deleted list say all about it.
+  if (isCovered && event !== undefined) return undefined;
+  const isIdle = event === "created" ? kept.length === 0 && !list.wasNamed : event === "deleted" && usedBy.length === 0;
+  const difference = compare(version, { before: name, after: name });
+  return { ...difference, kind: kindOf(version), name, usedBy, event, paths, isCovered, isIdle };
+}
+
+/** The places have the same pair of lists. */
+function attachedChange(same: readonly [EditedPlace, ...EditedPlace[]], compare: CompareLists): FilterChange {
+  const [{ version, names, doubt, isNew, edited }] = same;
+  return {
+    ...(doubt === undefined ? compare(version, names) : unknownDifference([doubt])),
+    kind: kindOf(version),
+    name: names.after ?? names.before ?? "",
+    usedBy: labelsOf(same),
+    event: attachmentEvent(names),
+    isIdle: isNew,
+    paths: [...same, ...edited].flatMap(({ paths }) => paths),
+  };
 }
 
 function compareLists(
@@ -117,7 +129,7 @@ function compareLists(
     const name = names[side];
     return name === undefined ? [ruleForAll(true)] : rulesOf(side, { version, name });
   };
-  const [old, next] = [rulesOn("before"), rulesOn("after")];
+  const { before: old, after: next } = onSides(rulesOn);
   const usual = compareRules(conditions, version, old, next);
   const possible = possibleRules?.(version);
   if (possible === undefined || usual.verdict === "unknown") return usual;

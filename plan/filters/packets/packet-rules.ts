@@ -1,8 +1,8 @@
 /** The entries of an access list, in no vendor's words, and the packets that they match. */
 import type { Conditions } from "../conditions.ts";
-import { type Diagram, type Diagrams, PASS } from "../diagrams.ts";
+import { BLOCK, type Diagram, type Diagrams, PASS } from "../diagrams.ts";
 import { type Bits, type Field, type Range, bitsSet, rangeSet } from "../fields.ts";
-import { intersection, union } from "../sets.ts";
+import { inPairs, intersection, union } from "../sets.ts";
 
 export const PROTOCOLS = { icmp: 1, tcp: 6, udp: 17, icmpv6: 58 } as const;
 
@@ -77,6 +77,13 @@ export function packetsOf(conditions: Conditions, rule: PacketRule): Diagram {
   return intersection(diagrams, [union(diagrams, services), union(diagrams, sources)]);
 }
 
+/** The list ends with a rule for all packets. */
+export function permittedPackets(conditions: Conditions, rules: readonly PacketRule[]): Diagram {
+  const { diagrams } = conditions;
+  const entries = rules.map((rule) => diagrams.guard(packetsOf(conditions, rule), rule.permits ? PASS : BLOCK));
+  return inPairs(entries, (a, b) => diagrams.first(a, b)) ?? BLOCK;
+}
+
 function serviceSet(diagrams: Diagrams, service: Service): Diagram {
   const fields = NUMBER_FIELDS.map((name) => {
     const sets = service[name]?.map((range) => rangeSet(diagrams, HEADER[name], range));
@@ -106,7 +113,8 @@ function bitsOverlap(one: Bits, other: Bits): boolean {
 
 function servicesOverlap(one: Service, other: Service): boolean {
   return NUMBER_FIELDS.every((name) => {
-    const [some, others] = [one[name], other[name]];
+    const some = one[name];
+    const others = other[name];
     return (
       some === undefined || others === undefined || somePair(some, others, (a, b) => a.from <= b.to && b.from <= a.to)
     );

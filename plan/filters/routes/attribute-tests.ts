@@ -1,13 +1,11 @@
-/** Tests of a route's communities, AS path and protocol, and the search for values that satisfy several. */
+/** Tests of a route's attributes, and the search for values that satisfy several. */
 import { groupBy } from "../../../model/grouped.ts";
 import { compareNatural } from "../../../model/natural-order.ts";
 import type { Attribute, AttributeTest } from "../conditions.ts";
 import type { Diagrams } from "../diagrams.ts";
-import type { Route } from "../filter-change.ts";
+import type { Attributes } from "../filter-change.ts";
+import { ATTRIBUTES, type Value } from "./attributes.ts";
 import { isFoundIn, readExpression } from "./route-expression.ts";
-
-type Value = readonly string[];
-type CommunityAttribute = Exclude<Attribute, "asPath" | "protocol">;
 
 /** A test, and the answer that it must give. */
 export interface Literal {
@@ -15,41 +13,30 @@ export interface Literal {
   readonly holds: boolean;
 }
 
-const COMMUNITY_LABELS: Readonly<Record<CommunityAttribute, string>> = {
-  communities: "community",
-  largeCommunities: "large community",
-  extendedCommunities: "extended community",
-};
-
-/** Values that no list is likely to name. The first is that of a route which does not state the attribute. */
-const PLAIN_VALUES: Readonly<Record<Attribute, readonly Value[]>> = {
-  asPath: [[], ["64496"], ["64497", "64496"], ["7"]],
-  communities: [[], ["64496:1"], ["7:7"]],
-  largeCommunities: [[]],
-  extendedCommunities: [[]],
-  protocol: [["bgp"], ["static"], ["connected"], ["ospf"], ["isis"], ["aggregate"]],
-};
-
 /** The steps that an expression counts for each of its tests, because it tries many positions. */
 const POSITIONS = 4;
 
-export function hasCommunity(attribute: CommunityAttribute, community: string): AttributeTest {
+/** For an attribute with several values, such as the communities. */
+export function hasMember(attribute: Attribute, member: string): AttributeTest {
   return {
     attribute,
-    text: `${COMMUNITY_LABELS[attribute]} ${community}`,
-    holds: (value) => value.includes(community),
+    text: `${ATTRIBUTES[attribute].label} ${member}`,
+    holds: (value) => value.includes(member),
     cost: 1,
-    samples: () => [[community]],
+    isMembership: true,
+    samples: () => [[member]],
   };
 }
 
-export function hasProtocol(protocol: string): AttributeTest {
+/** For an attribute with one value. That may have further words: the protocol `ospf 1` is `ospf` too. */
+export function hasValue(attribute: Attribute, text: string): AttributeTest {
+  const words = text.split(" ");
   return {
-    attribute: "protocol",
-    text: `protocol ${protocol}`,
-    holds: ([value]) => value === protocol,
+    attribute,
+    text: `${ATTRIBUTES[attribute].label} ${text}`,
+    holds: (value) => words.every((word, at) => value[at] === word),
     cost: 1,
-    samples: () => [[protocol]],
+    samples: () => [words],
   };
 }
 
@@ -92,13 +79,16 @@ function completed(samples: readonly string[], pieces: readonly string[]): reado
   return [...trimmed, ...longer].map((text) => text.split(" ").filter(Boolean));
 }
 
-export function valueIn(route: Route, attribute: Attribute): Value {
-  const value = route[attribute] ?? PLAIN_VALUES[attribute][0] ?? [];
-  return typeof value === "string" ? value.split(" ").filter(Boolean) : value;
+/** Whether the literals require two values of an attribute that has only one. */
+export function isContradictory(literals: readonly Literal[]): boolean {
+  const required = literals.filter(({ test, holds }) => holds && ATTRIBUTES[test.attribute].shape === "single");
+  const haveNoCommonValue = (tests: readonly AttributeTest[]): boolean =>
+    !tests.flatMap((test) => test.samples()).some((value) => tests.every((test) => test.holds(value)));
+  return groupBy(required, ({ test }) => test.attribute).some((own) => haveNoCommonValue(own.map(({ test }) => test)));
 }
 
 /** Attributes that satisfy all literals. Undefined if none were found, which does not prove that there are none. */
-export function attributesFor(diagrams: Diagrams, literals: readonly Literal[]): Omit<Route, "prefix"> | undefined {
+export function attributesFor(diagrams: Diagrams, literals: readonly Literal[]): Attributes | undefined {
   const fits = (value: Value, { test, holds }: Literal): boolean => {
     diagrams.spend(test.cost);
     return test.holds(value) === holds;
@@ -110,16 +100,16 @@ export function attributesFor(diagrams: Diagrams, literals: readonly Literal[]):
     const samples = required.map((literal) => literal.test.samples().filter((each) => fits(each, literal)));
     const value = candidates(attribute, samples).find((each) => own.every((literal) => fits(each, literal)));
     if (value === undefined) return undefined;
-    const isText = attribute === "asPath" || attribute === "protocol";
-    if (value !== PLAIN_VALUES[attribute][0]) attributes[attribute] = isText ? value.join(" ") : value;
+    const { plain, shape } = ATTRIBUTES[attribute];
+    if (value !== plain[0]) attributes[attribute] = shape === "set" ? value : value.join(" ");
   }
-  return attributes as Omit<Route, "prefix">;
+  return attributes as Attributes;
 }
 
 /** `samples` has the values of each test that must hold. */
 function candidates(attribute: Attribute, samples: readonly (readonly Value[])[]): readonly Value[] {
-  const plain = PLAIN_VALUES[attribute];
-  if (attribute === "protocol") return [...plain, ...samples.flat()];
+  const { plain, shape } = ATTRIBUTES[attribute];
+  if (shape === "single") return [...plain, ...samples.flat()];
   const firsts = samples.map(([first = []]) => first);
   const joined = [firsts, firsts.toReversed()].map((values) => [...new Set(values.flat())]);
   const own = [...samples.flat(), ...joined];

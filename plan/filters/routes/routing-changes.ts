@@ -7,8 +7,8 @@ import type { Diagram } from "../diagrams.ts";
 import { differenceOf, unknownDifference } from "../difference.ts";
 import type { IpVersion } from "../fields.ts";
 import type { Difference, RoutingChange, Session } from "../filter-change.ts";
-import { type Side, type Sides, attachmentEvent } from "../sides.ts";
-import { routeInputs } from "./describe-routes.ts";
+import { type Side, type Sides, attachmentEvent, onSides } from "../sides.ts";
+import { otherRouteInputs, routeInputs } from "./describe-routes.ts";
 
 export interface NamedFilter {
   readonly kind: string;
@@ -66,11 +66,7 @@ export function compareRoutes(
   versions: readonly IpVersion[],
   diagramOn: PolicyUser["diagramOn"],
 ): Difference {
-  return differenceOf(conditions, () => ({
-    before: diagramOn("before"),
-    after: diagramOn("after"),
-    inputs: routeInputs(conditions, versions),
-  }));
+  return differenceOf(conditions, () => ({ ...onSides(diagramOn), inputs: routeInputs(conditions, versions) }));
 }
 
 /** Undefined for a family whose routes are no IP prefixes, such as EVPN. */
@@ -85,7 +81,11 @@ function userDifference(conditions: Conditions, { session, versions = [], diagra
   const version = versionOfFamily(session.family);
   if (version !== undefined) return compareRoutes(conditions, [version], diagramOn);
   const difference = compareRoutes(conditions, ["ipv4", "ipv6"], diagramOn);
-  return difference.verdict === "same" ? difference : unknownDifference([`routes of the family ${session.family}`]);
+  if (difference.verdict === "same") return difference;
+  return differenceOf(conditions, () => ({
+    ...onSides(diagramOn),
+    inputs: otherRouteInputs(conditions, session.family),
+  }));
 }
 
 function subjectOf(filters: readonly NamedFilter[]): NamedFilter {

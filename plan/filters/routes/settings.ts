@@ -23,8 +23,13 @@ export function together(settings: readonly string[]): string {
   return settings.join(THEN);
 }
 
+/** In the order in which they apply. */
+export function linesOf(settings: string): readonly string[] {
+  return settings.split(THEN).map(lineOf);
+}
+
 function joinSettings(earlier: string, later: string): string {
-  const isCumulative = later.split(THEN).every((each) => CUMULATIVE.test(lineOf(each)));
+  const isCumulative = linesOf(later).every((line) => CUMULATIVE.test(line));
   return isCumulative ? together([earlier, later]) : later;
 }
 

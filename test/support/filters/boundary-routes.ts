@@ -1,6 +1,6 @@
 /** Routes at the edges of the entries of prefix lists, access lists, community lists and AS path lists. */
 import { BITS, formatPrefix, parseAddress, parsePrefix } from "./addresses.ts";
-import { listsOf } from "./route-action.ts";
+import { listsOf, valuesOf } from "./route-action.ts";
 
 function prefixAt(dice, family, rule = "") {
   const bits = BITS[family];
@@ -30,12 +30,24 @@ function pathAt(dice, rule = "") {
 const rulesOf = (lists) =>
   lists.flatMap(({ kind, family, entries }) => entries.map(({ rule }) => ({ kind, family, rule })));
 
+export const clausesOf = (filters) => filters.flatMap(({ entries }) => entries).flatMap(({ clauses }) => clauses);
+
+/** Returns a function that draws some of the values that the maps test, such as a tag. */
+export function valuePicker(dice, { all }) {
+  const tests = clausesOf(all).flatMap(({ text }) => valuesOf(text) ?? []);
+  const members = [...Map.groupBy(tests, ({ member }) => member)];
+  return () => {
+    const drawn = members
+      .filter(() => !dice.oneIn(3))
+      .map(([member, own]) => [member, dice.pick(dice.pick(own).values)]);
+    return Object.fromEntries(drawn.map(([member, value]) => [member, member === "interfaces" ? [value] : value]));
+  };
+}
+
 /** Most routes are at the edited entries, or at the lists that the edited route map uses. */
 export function boundaryRoutes(dice, family, versions, edited, count) {
   const own = versions.map((filters) => filters.get(edited.kind, edited.name, edited.family)).filter(Boolean);
-  const named = own
-    .flatMap(({ entries }) => entries)
-    .flatMap(({ clauses }) => clauses.flatMap(({ text }) => listsOf(text) ?? []));
+  const named = clausesOf(own).flatMap(({ text }) => listsOf(text) ?? []);
   const used = named.flatMap(({ kind, family, names }) =>
     names.flatMap((name) => versions[0].get(kind, name, family) ?? []),
   );
@@ -52,7 +64,9 @@ export function boundaryRoutes(dice, family, versions, edited, count) {
   const values = (rule, parts) => [
     ...new Set(dice.times(dice.below(3), () => communitiesAt(dice, rule() ?? "", parts)).flat()),
   ];
+  const otherValues = valuePicker(dice, versions[0]);
   return dice.times(count, () => ({
+    ...otherValues(),
     prefix: prefixAt(dice, family, prefixRule()),
     asPath: pathAt(dice, pathRule()),
     communities: values(communityRule, 2),

@@ -1,12 +1,13 @@
 /** Checks the product's answer for an edit against first-match evaluation of single packets and routes. */
 import { parseAddress } from "./addresses.ts";
 import { boundaryPackets } from "./boundary-packets.ts";
-import { boundaryRoutes } from "./boundary-routes.ts";
+import { boundaryRoutes, clausesOf, valuePicker } from "./boundary-routes.ts";
 import { fateFrom, packetAction } from "./packet-action.ts";
 import { packetRules } from "./packet-rules.ts";
 import { claimsOf, contradictions } from "./product-answer.ts";
 import { remembered } from "./remembered.ts";
-import { chainAction, routeAction } from "./route-action.ts";
+import { chainAction, listsOf, routeAction } from "./route-action.ts";
+import { rulesNamed, selectorAction } from "./selector-action.ts";
 import { sessionFilters } from "./session-filters.ts";
 
 const SAMPLES = 200;
@@ -45,12 +46,23 @@ function familiesOf(filter) {
 /** An IOS access list that only a routing policy uses is reported as a filter of routes. */
 const isAboutRoutes = (change) => change?.kind === "access-list";
 
+function checkSelector(dice, versions, map, change) {
+  const names = clausesOf([map]).flatMap(({ text }) => listsOf(text)?.names ?? []);
+  // The list without a name is missing, and so adds a rule for all packets.
+  const lists = [names.flatMap((name) => rulesNamed(versions[0], name)), rulesNamed(versions[0], "")];
+  const otherValues = valuePicker(dice, versions[0]);
+  const packets = boundaryPackets(dice, "ipv4", lists, SAMPLES).map((packet) => ({ ...packet, ...otherValues() }));
+  const fateOf = (packet) => fateFrom(...versions.map((filters) => selectorAction(filters, map.name, packet)));
+  return check(change, packets, fateOf);
+}
+
 function checkFilter(dice, versions, filter, answer) {
   const { platform } = versions[0];
   const kind = filter.kind.replaceAll(/\W/gu, " ");
   const change = answer.filters.find(
     (each) => each.name === filter.name && each.kind.replaceAll(/\W/gu, " ").endsWith(kind),
   );
+  if (change?.isSelector) return checkSelector(dice, versions, filter, change);
   const routeFate = (route) => fateFrom(...versions.map((filters) => routeAction(filters, filter, route)));
   if (filter.kind !== "access list" || platform === "frr" || isAboutRoutes(change)) {
     const routes = familiesOf(filter).flatMap((family) => boundaryRoutes(dice, family, versions, filter, SAMPLES));

@@ -1,4 +1,5 @@
-/** What the product says about two configuration texts. It reads both as `tenure compare` reads the observed file. */
+/** What the product says about two configuration texts. It reads and compares them as `tenure compare` does. */
+import { compareFiles } from "../../../client/cli/offline/compare-files.ts";
 import { readSaved } from "../../../client/cli/offline/data-file.ts";
 import { filterChanges } from "../../../services/filters/filter-changes.ts";
 import { cliModel } from "../cli/dialects.ts";
@@ -10,10 +11,13 @@ export const PROFILES = { ios: "cisco-ios-cli", eos: "arista-eos-cli", frr: "frr
 export async function answersFrom(platform, before) {
   const { profile, schema } = await cliModel(PROFILES[platform]);
   const reading = { format: "cli", nodes: "config", defaultsMode: "explicit", profile };
-  const read = async (text) =>
-    valueOf(await readSaved(schema, { name: "config", text }, { ...reading, role: "observed" }));
-  const tree = await read(before);
-  return async (after) => filterChanges(profile, tree, await read(after));
+  const read = (text, more) => readSaved(schema, { name: "config", text }, { ...reading, ...more });
+  const old = valueOf(await read(before, { role: "observed" }));
+  return async (after) => {
+    const next = valueOf(await read(after, { role: "desired", replaced: old }));
+    const { observed, expected } = compareFiles(next, old, profile, { defaults: "explicit", as: "ops" });
+    return filterChanges(profile, observed, expected);
+  };
 }
 
 /** Each example with the fate that its list claims. */

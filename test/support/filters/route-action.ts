@@ -31,6 +31,31 @@ export const listsOf = remembered((text) => {
   return { kind, family: ip === "ip" ? "ipv4" : "ipv6", names: addressLists.split(" ") };
 });
 
+const MEMBERS = {
+  tag: "tag",
+  metric: "metric",
+  "local-preference": "localPreference",
+  origin: "origin",
+  "route-type": "routeType",
+  "source-protocol": "protocol",
+  "source-vrf": "sourceVrf",
+  rpki: "rpki",
+  interface: "interfaces",
+};
+const UNSTATED = { tag: "0", metric: "0", localPreference: "100", origin: "igp", protocol: "bgp" };
+
+/** The member of a route that a match clause tests, and the values that it names. */
+export const valuesOf = remembered((text) => {
+  const [, keyword, rest] = /^match (\S+) (.+)$/u.exec(text) ?? [];
+  if (!(keyword in MEMBERS) || /\b(?:any|list|type-|level-|nssa|untagged)|\+-/u.test(rest)) return undefined;
+  return { member: MEMBERS[keyword], values: rest.split(keyword === "source-protocol" ? / (?!\d)/u : " ") };
+});
+
+export function hasValue({ member, values }, route) {
+  const own = [route[member] ?? UNSTATED[member] ?? []].flat();
+  return own.some((each) => values.some((value) => `${each} `.startsWith(`${value} `)));
+}
+
 function holds(filters, { kind, family, names }, route) {
   if (family !== undefined && family !== familyOf(route.prefix)) return filters.platform === "frr" ? false : undefined;
   const actions = names.map((name) => routeAction(filters, { kind, family, name }, route));
@@ -40,18 +65,20 @@ function holds(filters, { kind, family, names }, route) {
 }
 
 function matchesEntry(filters, { clauses }, route) {
-  const lists = clauses.filter(({ text }) => text.startsWith("match ")).map(({ text }) => listsOf(text));
-  const types = lists.filter(Boolean).map(({ kind, family }) => `${kind} ${family}`);
+  const tests = clauses
+    .filter(({ text }) => text.startsWith("match "))
+    .map(({ text }) => listsOf(text) ?? valuesOf(text));
+  const types = tests.filter(Boolean).map(({ kind, family, member }) => `${kind} ${family} ${member}`);
   // A second clause of one type replaces the first on some platforms, and extends it on others.
   if (new Set(types).size < types.length) return undefined;
-  const results = lists.map((each) => each && holds(filters, each, route));
+  const results = tests.map((each) => each && (each.member ? hasValue(each, route) : holds(filters, each, route)));
   if (results.includes(false)) return false;
   return results.includes(undefined) ? undefined : true;
 }
 
 /** A later value replaces an earlier one, unless it adds to it. */
-function applySettings(settings, { clauses }, route) {
-  const otherFamily = familyOf(route.prefix) === "ipv4" ? "set ipv6 next-hop" : "set ip next-hop";
+export function applySettings(settings, { clauses }, route) {
+  const otherFamily = familyOf(route.prefix ?? route.source) === "ipv4" ? "set ipv6 next-hop" : "set ip next-hop";
   for (const { text } of clauses.filter((clause) => clause.text.startsWith("set "))) {
     if (text.startsWith(otherFamily)) continue;
     const [attribute] = /^set (?:(?:ip|ipv6|as-path|extcommunity) )?(?:next-hop [a-z-]+|\S+)/u.exec(text);
@@ -66,17 +93,32 @@ function nextOrder({ order, clauses }) {
   return jump && Number(jump.text.match(/\d+/u)?.[0] ?? order + 1);
 }
 
-const permitWith = (settings) => ["permit", ...[...settings.values()].flat().sort()].join("; ");
+export const permitWith = (settings) => ["permit", ...[...settings.values()].flat().sort()].join("; ");
+
+/** The route that a later entry tests. Undefined if an attribute that the entry tests may differ in another way. */
+function routeAt(platform, { clauses }, settings, route) {
+  const tested = clauses.flatMap(
+    ({ text }) => /^match (?:\S*(comm)unity|(\S+))/u.exec(text)?.slice(1).find(Boolean) ?? [],
+  );
+  const relevant = [...settings.values()]
+    .flat()
+    .filter((text) => tested.some((word) => text.split(" ")[1].includes(word)));
+  const changes = relevant.filter((text) => !/^set ip(?:v6)? /u.test(text));
+  if (changes.length === 0 || platform === "eos") return route;
+  const isPlain = (text) => /^set community(?: \d+:\d+| no-export| no-advertise)+(?: additive)?$/u.test(text);
+  if (platform !== "frr" || !changes.every(isPlain)) return undefined;
+  const kept = changes[0].endsWith(" additive") ? (route.communities ?? []) : [];
+  const added = changes.flatMap((text) => text.split(" ").slice(2)).filter((word) => word !== "additive");
+  return { ...route, communities: [...new Set([...kept, ...added])] };
+}
 
 function mapAction(filters, map, route) {
   const settings = new Map();
   let first = 0;
   for (const entry of map.entries) {
     if (entry.order < first) continue;
-    const readsOwnSettings =
-      [...settings.keys()].some((key) => /comm|as-path/u.test(key)) &&
-      entry.clauses.some(({ text }) => /^match .*(?:community|as-path)/u.test(text));
-    const matches = readsOwnSettings ? undefined : matchesEntry(filters, entry, route);
+    const tested = routeAt(filters.platform, entry, settings, route);
+    const matches = tested && matchesEntry(filters, entry, tested);
     if (matches === false) continue;
     if (matches === undefined || entry.clauses.some(({ text }) => /^(?:call|sub-route-map)/u.test(text)))
       return undefined;

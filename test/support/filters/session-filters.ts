@@ -56,12 +56,12 @@ export function sessionFilters({ platform, lines }) {
     ({ peer, vrf }) => `${peer} ${vrf}`,
   );
   return [...peers.values()].flatMap((own) => {
-    if (own.some(({ setting }) => /^(?:inherit|shutdown)/u.test(setting))) return [];
     const [{ peer, vrf }] = own;
     const group = own.map(({ setting }) => /peer[- ]group (\S+)$/u.exec(setting)?.[1]).find(Boolean);
     const inherited = all.filter(
       (line) => line.peer === group && (line.vrf === vrf || (platform === "eos" && !line.vrf)),
     );
+    if ([...inherited, ...own].some(({ setting }) => /^(?:inherit|shutdown)/u.test(setting))) return [];
     const family = familyOf(peer);
     if (!isActive([...inherited, ...own], family, isActiveByDefault)) return [];
     return ["in", "out"].map((direction) => {

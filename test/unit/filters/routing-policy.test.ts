@@ -78,11 +78,6 @@ router bgp 64500
     expect(editor(await cliModel("frr"), map).changes("1:1", "1:9").filters[0].verdict).toBe("changed");
   });
 
-  test("a match on a community that an earlier entry may have set is unknown", () => {
-    const edit = ["20\n match ip address prefix-list OURS\n", "20\n match community LOW\n"];
-    expect(routing(...edit)[0][1]).toContain("a match on community 64500:80 after an entry that changes it");
-  });
-
   test("a renumbering has no effect", () => {
     expect(routing("PRIVATE seq 5", "PRIVATE seq 15")).toEqual([
       [`route-map IN, ${peers("in")}`, "no effect on traffic"],
@@ -97,8 +92,8 @@ router bgp 64500
   });
 
   test("a clause that is not modelled is named", () => {
-    expect(routing("deny 10\n", "deny 10\n match tag 5\n")[0][1]).toBe(
-      "the effect is unknown. Not modelled: match tag 5",
+    expect(routing("deny 10\n", "deny 10\n match probability 5\n")[0][1]).toBe(
+      "the effect is unknown. Not modelled: match probability 5",
     );
   });
 
@@ -173,7 +168,21 @@ router bgp 64500
     const edit = ["host 10.0.0.1", "host 10.0.0.3"];
     expect(filter(...edit)).toContain("now permits any traffic from 10.0.0.3");
     expect(changes(...edit).routing).toEqual([]);
-    expect(filter("10.0.0.9", "10.0.0.8")[1]).toBe("the effect is unknown. Not modelled: policy routing and NAT");
+  });
+
+  test("a map for policy routing selects packets, and any difference may open", () => {
+    expect(filter("10.0.0.9", "10.0.0.8")[1]).toMatch(
+      /^now applies "set ip next-hop 10.0.0.8" instead of "set ip next-hop 10.0.0.9" to any traffic from 10.0.0.1/u,
+    );
+    const narrower = ["address 102\n", "address 102\n match interface Dialer1\n"];
+    expect(filter(...narrower)[1]).toBe("no longer selects any traffic from 10.0.0.1 without interface Dialer1");
+    expect(changes(...narrower).filters[0].mayOpen).toBe(true);
+  });
+
+  test("a map for both packets and routes is not modelled", () => {
+    expect(filter("STEER\nrouter bgp 64500", "OUT\nroute-map OUT permit 30\nrouter bgp 64500")[1]).toBe(
+      "the effect is unknown. Not modelled: policy routing and NAT",
+    );
   });
 
   test("the order of an AS path list counts, and its example satisfies every expression", () => {

@@ -1,0 +1,117 @@
+/** Clauses that test an attribute with a value of their own, and tests that follow a change of their attribute. */
+import { describe, expect, test } from "vitest";
+import { findingTexts } from "../../../plan/filters/filter-text.ts";
+import { cliModel } from "../../support/cli/dialects.ts";
+import { editor } from "../../support/cli/filter-edits.ts";
+
+const entry = (action, seq, ...clauses) => [`route-map M ${action} ${seq}`, ...clauses].join("\n ").concat("\n");
+
+async function compare(profile, before, after, lists = "") {
+  const { changes, filter } = editor(await cliModel(profile), lists + before);
+  return { change: changes(before, after).filters[0], findings: filter(before, after).slice(1) };
+}
+
+describe.each(["frr", "cisco-ios-cli", "arista-eos-cli"])("%s", (profile) => {
+  test("another tag moves the routes of both tags", async () => {
+    const { findings, change } = await compare(
+      profile,
+      entry("permit", 10, "match tag 5"),
+      entry("permit", 10, "match tag 6"),
+    );
+    expect(findings).toEqual([
+      "now permits any IPv4 route with tag 6",
+      "no longer permits any IPv4 route with tag 5",
+    ]);
+    expect(findingTexts(change)[0]).toContain("for example 192.0.2.0/24 (tag 6)");
+    expect(change.fateOf({ prefix: "10.0.0.0/8", tag: "7" })).toBe("same");
+  });
+
+  test("the order of entries for different tags does not matter", async () => {
+    const before = entry("deny", 10, "match tag 5") + entry("permit", 20, "match tag 6");
+    const after = entry("permit", 20, "match tag 6") + entry("deny", 30, "match tag 5");
+    expect((await compare(profile, before, after)).change).toMatchObject({ verdict: "same", mayOpen: false });
+  });
+
+  test("the example of a route without the default value states its own", async () => {
+    const { change } = await compare(profile, entry("permit", 10, "match local-preference 100"), entry("permit", 10));
+    expect(change.permits[0].example.localPreference).toBe("64496");
+  });
+});
+
+test("on IOS, a route needs one of the values, in one line or in several", async () => {
+  const before = entry("permit", 10, "match route-type internal", "match route-type local");
+  const { findings } = await compare("cisco-ios-cli", before, entry("permit", 10, "match route-type local"));
+  expect(findings).toEqual(["no longer permits any IPv4 route with route type internal"]);
+});
+
+test("a process of a protocol is a part of that protocol", async () => {
+  const [one, all] = ["ospf 1", "ospf"].map((name) => entry("permit", 10, `match source-protocol ${name}`));
+  const { change } = await compare("cisco-ios-cli", all, one);
+  expect(change.permits).toEqual([]);
+  expect(change.fateOf({ prefix: "10.0.0.0/8", protocol: "ospf 2" })).toBe("denied");
+});
+
+test.each(["match metric 10 +- 2", "match tag list L", "match route-type external type-1"])(
+  "%s is not modelled",
+  async (clause) => {
+    const { change } = await compare("cisco-ios-cli", entry("permit", 10), entry("permit", 10, clause));
+    expect(change).toMatchObject({ verdict: "unknown", unknown: [clause] });
+  },
+);
+
+describe("a match on communities after an entry that sets them", () => {
+  const marked = (setting, jump) =>
+    entry("permit", 10, "match tag 5", setting, jump) + entry("permit", 20, "match community C");
+  const onFrr = (before, after) =>
+    compare(
+      "frr",
+      marked(before, "on-match next"),
+      marked(after, "on-match next"),
+      "bgp community-list standard C seq 5 permit 1:1\n",
+    );
+
+  test.each([
+    ["set community 1:2 additive", "with tag 5 but without community 1:1"],
+    ["set community 1:2", "with tag 5"],
+    ["set community none", "with tag 5"],
+  ])("on FRR, it sees the result of %s", async (setting, lost) => {
+    const { change, findings } = await onFrr("set community 1:1 additive", setting);
+    expect(change.verdict).toBe("changed");
+    expect(findings[0]).toBe(`no longer permits any IPv4 route ${lost}`);
+  });
+
+  test("a deletion by a list is not modelled", async () => {
+    expect((await onFrr("set community 1:1 additive", "set comm-list C delete")).change.verdict).toBe("unknown");
+  });
+
+  test("on IOS it is not modelled", async () => {
+    const [before, after] = ["1:1", "1:2"].map((value) => marked(`set community ${value}`, "continue"));
+    const { change } = await compare("cisco-ios-cli", before, after, "ip community-list standard C permit 1:1\n");
+    expect(change.unknown).toContain("a match on community 1:1 after an entry that changes it");
+  });
+});
+
+describe("an EVPN session", async () => {
+  const { routing } = editor(
+    await cliModel("frr"),
+    `ip prefix-list P seq 5 permit 10.0.0.0/8
+bgp extcommunity-list standard SITE seq 5 permit soo 1:1
+${entry("deny", 10, "match extcommunity SITE")}${entry("permit", 20)}router bgp 64500
+ neighbor 10.0.0.2 remote-as 64500
+ address-family l2vpn evpn
+  neighbor 10.0.0.2 activate
+  neighbor 10.0.0.2 route-map M in
+ exit-address-family
+`,
+  );
+
+  test("gets an answer that depends on no prefix", () => {
+    expect(routing("deny 10", "permit 10")[0][1]).toContain("now accepts any route with extended community soo 1:1");
+  });
+
+  test("gets none that depends on a prefix", () => {
+    expect(routing("permit 20\n", "permit 20\n match ip address prefix-list P\n")[0][1]).toBe(
+      "the effect is unknown. Not modelled: a match on the prefix of routes of the family l2vpn evpn",
+    );
+  });
+});
