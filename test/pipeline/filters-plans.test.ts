@@ -112,3 +112,14 @@ test("compare --effects tells the same for two files, and keeps its exit codes",
   });
   expect(await compare(config(1))).toMatchObject({ code: 0, out: "" });
 });
+
+test.each([
+  ["a new entry", ["deny 10.1.0.0/16", "permit 10.0.0.0/8", "deny 10.0.0.0/8 exact-match"], "10.1.0.0/16 le 32"],
+  ["a moved entry", ["deny 10.0.0.0/8 exact-match", "permit 10.0.0.0/8"], "10.0.0.0/8"],
+])("compare --effects takes %s without a number at its place in the file", async (_what, rules, denied) => {
+  const list = (entries) => `${entries.map((rule) => `access-list A ${rule}\n`).join("")}router rip\n network eth0\n`;
+  const old = join(folder, "unnumbered.conf");
+  writeFileSync(old, list(["permit 10.0.0.0/8", "deny 10.0.0.0/8 exact-match"]));
+  const { code, out } = await cli.tenure(`compare --effects --json --profile frr @ ${old}`, list(rules));
+  expect([code, JSON.parse(out).filters]).toMatchObject([3, [{ denies: [{ text: denied }] }]]);
+});

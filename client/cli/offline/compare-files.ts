@@ -1,7 +1,8 @@
 /** The operations that turn the configuration of one file into that of another. */
 import type { ReadTree } from "../../../codec/data-scope.ts";
 import type { Diagnostic } from "../../../model/diagnostic.ts";
-import type { DataTree } from "../../../model/tree.ts";
+import { type Children, type DataNode, type DataTree, childrenIn } from "../../../model/tree.ts";
+import { dialectOf } from "../../../codec/cli/dialect.ts";
 import { applyOperations } from "../../../plan/compare/apply-operations.ts";
 import { compareGoal } from "../../../plan/device/compare-device.ts";
 import { DesiredScope } from "../../../plan/device/scope/desired-scope.ts";
@@ -58,6 +59,7 @@ export function compareFiles(
   const shown = operations.length + clear.findings.length === 0 ? clear : between(conceal(desired), conceal(observed));
   const expected = applyOperations(observed, operations);
   const endangered = endangeredNodes({ planned: observed, expected, operations }, unmanaged, options.as);
+  const isCli = dialectOf(observed.schema) !== undefined;
   const findings = [
     ...shown.findings,
     ...scope.findings(whole, new Set(endangered.keys())),
@@ -65,9 +67,21 @@ export function compareFiles(
   ];
   return {
     observed,
-    expected,
+    expected: isCli ? { ...expected, roots: inOrderOf(desired.roots, expected.roots) } : expected,
     clear,
     shown: { ...shown, findings },
     scopeErrors: unmanagedDeletes(endangered, options.allowDeleteUnmanaged ?? [], observed.schema),
   };
+}
+
+/** No operation places a line without a number, such as FRR's `access-list A deny any`. In a file, its place is its meaning. */
+function inOrderOf(written: Children, children: Children): Children {
+  const ordered = new Map<string, DataNode>();
+  for (const key of new Set([...written.keys(), ...children.keys()])) {
+    const node = children.get(key);
+    if (node === undefined) continue;
+    const inner = "children" in node && { children: inOrderOf(childrenIn(written.get(key)), node.children) };
+    ordered.set(key, { ...node, ...inner });
+  }
+  return ordered;
 }

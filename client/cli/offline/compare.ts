@@ -100,7 +100,7 @@ export function addCompare(program: Command, cli: CliRun): void {
       }
       const change = { observed, expected, operations: shown.operations.length === 0 ? [] : clear.operations };
       const { warnings, report: effects } = await effectsOf(profile, change, options.effects === true);
-      const differs = shown.operations.length > 0 || shown.findings.some(isUndecided);
+      const differs = shown.operations.length > 0 || shown.findings.some(isUndecided) || effects?.hasEffect === true;
       if (!differs) session.remark(`no difference${isAllKnown(shown) ? "" : UNKNOWN}`);
       for (const finding of shown.findings) session.warn(findingNote(finding, (path) => path).text);
       for (const warning of warnings) session.warn(warning);

@@ -17,6 +17,8 @@ export interface FilterReport {
   /** For `--json`. */
   readonly members: Readonly<Record<"filters" | "routing", readonly object[]>>;
   readonly lines: readonly string[];
+  /** It may be true without an operation, if only the order of lines differs. */
+  readonly hasEffect: boolean;
 }
 
 export interface ComparedChange {
@@ -37,8 +39,12 @@ export function comparedEffects(
   const others = effects.filter(({ filter }) => filter === undefined);
   const notes = uncomputed(change.operations).map(({ message }) => message);
   const members = { filters: filters.filters.map(changeJson), routing: filters.routing.map(changeJson) };
-  const lines = [...filters.filters, ...filters.routing].flatMap(changeLines);
-  return { warnings: [...others.map(warning), ...notes], report: { members, lines } };
+  const all = [...filters.filters, ...filters.routing];
+  const hasEffect = all.some(({ verdict }) => verdict !== "same");
+  return {
+    warnings: [...others.map(warning), ...notes],
+    report: { members, lines: all.flatMap(changeLines), hasEffect },
+  };
 }
 
 function changeLines(change: FilterChange): readonly string[] {

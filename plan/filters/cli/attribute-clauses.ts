@@ -35,7 +35,7 @@ const LIST_SETTINGS: readonly (readonly [RegExp, Attribute])[] = [
   [/^set as-path /u, "asPath"],
 ];
 
-const COMMUNITY_SETTING = /^set community (?<values>.+?)(?<additive> additive)?$/u;
+const COMMUNITY_SETTING = /^set community (.+?)(?: additive)?$/u;
 
 /** The attribute that a `match` or `set` line names. */
 export function attributeOf(line: string): Attribute | undefined {
@@ -52,19 +52,24 @@ export function clauseTests(platform: Platform, line: string): readonly Attribut
   return values.map((value) => test(attribute, value));
 }
 
-/** Of the settings, only `set community` with its own values is modelled. */
+/** Only `set tag`, and `set community` with values of its own, are modelled. */
 export const answerAfter: AnswerAfter = (test, setting) => {
   let answer: ReturnType<AnswerAfter> = "unchanged";
   for (const line of linesOf(setting)) {
-    const { values = "", additive } = COMMUNITY_SETTING.exec(line)?.groups ?? {};
-    const communities = values === "none" ? [] : communityNames(values);
-    const isAdded = additive !== undefined;
-    if (communities === undefined || (isAdded && test.isMembership !== true)) return undefined;
-    if (test.holds(communities)) answer = "yes";
+    const value = valueSetBy(line);
+    const isAdded = line.endsWith(" additive");
+    if (value === undefined || (isAdded && test.isMembership !== true)) return undefined;
+    if (test.holds(value)) answer = "yes";
     else if (!isAdded) answer = "no";
   }
   return answer;
 };
+
+function valueSetBy(line: string): readonly string[] | undefined {
+  if (line.startsWith("set tag ")) return clauseIn(line)?.values;
+  const communities = COMMUNITY_SETTING.exec(line)?.[1] ?? "";
+  return communities === "none" ? [] : communityNames(communities);
+}
 
 function clauseIn(line: string): { readonly attribute: Attribute; readonly values?: readonly string[] } | undefined {
   const [, keyword = "", ...words] = line.split(/ +/u);

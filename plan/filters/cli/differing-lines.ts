@@ -1,10 +1,10 @@
 /** The lines that differ between two configurations. Subtrees that they share are skipped. */
-import type { Pattern } from "../../../codec/cli/pattern.ts";
+import { type Pattern, UNMATCHED } from "../../../codec/cli/pattern.ts";
 import type { Statement } from "../../../codec/cli/statements.ts";
 import { type Children, childrenIn } from "../../../model/tree.ts";
 import { type PlacedLine, isSameLine, linesFrom } from "../../cli/placed-lines.ts";
 
-/** A line that gets another value appears with both. If ordered lines change places, all of them appear. */
+/** A line that gets another value appears with both. If lines change places, all whose place may count appear. */
 export function differingLines(root: Pattern, before: Children, after: Children): readonly PlacedLine[] {
   return [...linesLacking(root, before, after, []), ...linesLacking(root, after, before, [])];
 }
@@ -16,7 +16,7 @@ function* linesLacking(
   above: readonly Statement[],
 ): Iterable<PlacedLine> {
   if (own === other) return;
-  const isReordered = orderDiffers(parent, own, other);
+  const isReordered = orderDiffers(own, other);
   for (const [key, node] of own) {
     const twin = other.get(key);
     if (twin === node && !isReordered) continue;
@@ -24,19 +24,13 @@ function* linesLacking(
     if (pattern === undefined) continue;
     const line = { pattern, node, above };
     if (twin === undefined) yield* linesFrom(line);
-    else if (!isSameLine(line, twin) || (isReordered && pattern.isOrdered)) yield line;
+    else if (!isSameLine(line, twin) || (isReordered && (pattern.isOrdered || pattern.name === UNMATCHED))) yield line;
     if (twin !== undefined && pattern.children.size > 0)
       yield* linesLacking(pattern, childrenIn(node), childrenIn(twin), [...above, line]);
   }
 }
 
-function orderDiffers(parent: Pattern, own: Children, other: Children): boolean {
-  const shared = (children: Children, others: Children): readonly string[] => {
-    const keys: string[] = [];
-    for (const [key, { schema }] of children)
-      if (parent.children.get(schema.name)?.isOrdered === true && others.has(key)) keys.push(key);
-    return keys;
-  };
-  const keys = shared(own, other);
-  return keys.length > 1 && shared(other, own).some((key, at) => key !== keys[at]);
+function orderDiffers(own: Children, other: Children): boolean {
+  const otherKeys = other.keys().filter((key) => own.has(key));
+  return own.keys().some((key) => other.has(key) && otherKeys.next().value !== key);
 }

@@ -24,6 +24,10 @@ export interface Edit {
   readonly paths: readonly InstancePath[];
 }
 
+const VERSION_CLAUSES: readonly (readonly [IpVersion, RegExp])[] = [
+  ["ipv4", /^(?:match ip address|set ip next-hop) /u],
+  ["ipv6", /^(?:match ipv6 address|set ipv6 next-hop) /u],
+];
 const MISSING_POLICY = /^bgp missing-policy .*action deny/u;
 const DEFINITION = /^(?!no )(?:\S+ ){0,2}(?:route-map|\S+-list) /u;
 const STRAY_USE = /(?<=(?: map|(?<!class|policy|access|crypto|^route)-map|(?<!service|peer)-policy| gateway) )(\S+)/gu;
@@ -92,9 +96,9 @@ export class PolicySides {
     if (source.kind.startsWith("ipv6")) return ["ipv6"];
     if (source.prefixes === true || source.kind === "access-list") return ["ipv4"];
     const lines = SIDES.flatMap((side) => this.policies[side].filters.entriesOf(id).flat());
-    const has = (start: string): boolean => lines.some(({ text }) => text.startsWith(start));
-    if (!has("match ipv6 address ") && !ofUsers.includes("ipv6")) return ["ipv4"];
-    return has("match ip address ") || ofUsers.includes("ipv4") ? ["ipv4", "ipv6"] : ["ipv6"];
+    const ofClauses = lines.flatMap(({ text }) => VERSION_CLAUSES.filter(([, start]) => start.test(text)));
+    const named = new Set([...ofClauses.map(([version]) => version), ...ofUsers]);
+    return named.size === 0 ? ["ipv4"] : [...named].sort();
   }
 
   purposeOf(filter: FilterName): Purpose {

@@ -105,11 +105,17 @@ function routeAt(platform, { clauses }, settings, route) {
     .filter((text) => tested.some((word) => text.split(" ")[1].includes(word)));
   const changes = relevant.filter((text) => !/^set ip(?:v6)? /u.test(text));
   if (changes.length === 0 || platform === "eos") return route;
-  const isPlain = (text) => /^set community(?: \d+:\d+| no-export| no-advertise)+(?: additive)?$/u.test(text);
-  if (platform !== "frr" || !changes.every(isPlain)) return undefined;
-  const kept = changes[0].endsWith(" additive") ? (route.communities ?? []) : [];
-  const added = changes.flatMap((text) => text.split(" ").slice(2)).filter((word) => word !== "additive");
-  return { ...route, communities: [...new Set([...kept, ...added])] };
+  return platform === "frr"
+    ? changes.reduce((changed, text) => changed && withSetting(changed, text), route)
+    : undefined;
+}
+
+function withSetting(route, text) {
+  const [, tag] = /^set tag (\d+)$/u.exec(text) ?? [];
+  if (tag !== undefined) return { ...route, tag };
+  const [, values, additive] = /^set community((?: \d+:\d+| no-export| no-advertise)+)( additive)?$/u.exec(text) ?? [];
+  const kept = additive ? (route.communities ?? []) : [];
+  return values && { ...route, communities: [...new Set([...kept, ...values.trim().split(" ")])] };
 }
 
 function mapAction(filters, map, route) {

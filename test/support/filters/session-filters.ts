@@ -10,17 +10,19 @@ const KINDS = {
 };
 const BINDING = new RegExp(`^(${Object.keys(KINDS).join("|")}) (\\S+) (in|out)$`, "u");
 
-/** The `neighbor` lines. Those outside an address family have no `family`. */
+const depthOf = (line = "") => line.search(/\S/u);
+
+/** The `neighbor` lines. Those outside an address family have no `family`. As in a saved file, a VRF has the indented ones. */
 function neighborLines(lines) {
   const found = [];
   let scope;
-  for (const line of lines) {
+  for (const [at, line] of lines.entries()) {
     const text = line.trim();
     const [, no, peer, setting] = /^(no )?neighbor (\S+) (.+)$/u.exec(text) ?? [];
     const vrf = /\bvrf (\S+)$/u.exec(text)?.[1];
     if (text.startsWith("router ")) scope = text.startsWith("router bgp ") ? { vrf, outerVrf: vrf } : undefined;
     else if (scope === undefined) continue;
-    else if (text.startsWith("vrf ")) scope = { vrf, outerVrf: vrf };
+    else if (text.startsWith("vrf ")) scope = depthOf(lines[at + 1]) > depthOf(line) ? { vrf, outerVrf: vrf } : {};
     else if (text.startsWith("address-family "))
       scope = {
         ...scope,
@@ -62,6 +64,7 @@ export function sessionFilters({ platform, lines }) {
       (line) => line.peer === group && (line.vrf === vrf || (platform === "eos" && !line.vrf)),
     );
     if ([...inherited, ...own].some(({ setting }) => /^(?:inherit|shutdown)/u.test(setting))) return [];
+    if (!own.some(({ setting }) => /^(?:remote-as|peer[- ]group) /u.test(setting))) return [];
     const family = familyOf(peer);
     if (!isActive([...inherited, ...own], family, isActiveByDefault)) return [];
     return ["in", "out"].map((direction) => {
