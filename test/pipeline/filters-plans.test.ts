@@ -123,3 +123,18 @@ test.each([
   const { code, out } = await cli.tenure(`compare --effects --json --profile frr @ ${old}`, list(rules));
   expect([code, JSON.parse(out).filters]).toMatchObject([3, [{ denies: [{ text: denied }] }]]);
 });
+
+test.each([
+  ["in its list", "", { name: "A", verdict: "changed", permits: [{ text: "udp" }] }],
+  ["as unknown if a line is no command", "vlan 99999\n name x\n", { verdict: "unknown", mayOpen: true }],
+])("compare --effects takes an unindented entry of a saved file %s", async (_how, more, expected) => {
+  const saved = (rule) =>
+    `!\ninterface Vlan1\n ip access-group A in\n${more}ip access-list extended A\n${rule}\n!\nend\n`;
+  const old = join(folder, "unindented.cfg");
+  writeFileSync(old, saved("deny udp any any"));
+  const { out } = await cli.tenure(
+    `compare --effects --json --profile cisco-ios-cli @ ${old}`,
+    saved("permit udp any any"),
+  );
+  expect(JSON.parse(out).filters.at(-1)).toMatchObject(expected);
+});

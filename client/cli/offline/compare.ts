@@ -98,7 +98,8 @@ export function addCompare(program: Command, cli: CliRun): void {
           diagnostics: scopeErrors,
         });
       }
-      const change = { observed, expected, operations: shown.operations.length === 0 ? [] : clear.operations };
+      const operations = shown.operations.length === 0 ? [] : clear.operations;
+      const change = { observed, expected, operations, files: { before: files[1], after: files[0] } };
       const { warnings, report: effects } = await effectsOf(profile, change, options.effects === true);
       const differs = shown.operations.length > 0 || shown.findings.some(isUndecided) || effects?.hasEffect === true;
       if (!differs) session.remark(`no difference${isAllKnown(shown) ? "" : UNKNOWN}`);

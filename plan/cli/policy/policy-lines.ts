@@ -82,8 +82,8 @@ export class PolicyReader {
   /** Undefined if the line has nothing to do with filters or peers. */
   read(line: PlacedLine): PolicyLine | undefined {
     if (this.source.filters.length === 0 && this.source.peers === undefined) return undefined;
-    const text = line.pattern.value?.type === "note" ? lineText(line, "") : shownLine(line);
-    const whole = [...blocksAround(line).map(shownLine), text].join(" > ");
+    const text = singleSpaced(line.pattern.value?.type === "note" ? lineText(line, "") : shownLine(line));
+    const whole = singleSpaced([...blocksAround(line).map(shownLine), text].join(" > "));
     const meaning = getOrCreate(this.#meanings, whole, () => this.#meaningOf(line, whole, text));
     return meaning === false ? undefined : { ...meaning, id: formatInstancePath(pathOf(line)), line };
   }
@@ -159,6 +159,11 @@ export class PolicyReader {
   #match(expression: string, text: string): RegExpExecArray | null {
     return getOrCreate(this.#expressions, expression, () => new RegExp(expression, "du")).exec(text);
   }
+}
+
+/** People align the words of their lines. */
+export function singleSpaced(text: string): string {
+  return text.replaceAll(/\s+/gu, " ");
 }
 
 /** These apply to one address family: that of their block, or else the default one. The others apply to the session. */

@@ -1,6 +1,8 @@
 /** What a change to the configuration of a CLI device does to its filters. */
 import type { Dialect } from "../../../codec/cli/dialect.ts";
 import type { DataTree } from "../../../model/tree.ts";
+import { type PlacedLine, pathOf, shownLine } from "../../cli/placed-lines.ts";
+import { unknownDifference } from "../difference.ts";
 import type { FilterChange, FilterChanges } from "../filter-change.ts";
 import type { Sides } from "../sides.ts";
 import { aclChanges } from "./acl-changes.ts";
@@ -8,13 +10,24 @@ import { differingLines } from "./differing-lines.ts";
 import { EOS_POLICY, type Platform } from "./platforms.ts";
 import { policyChanges } from "./policy-changes.ts";
 
+const FILTER_PART = /^(?:(?:seq |sequence )?\d+ +)?(?:permit|deny|match|set) /u;
+
 export function cliFilterChanges(platform: Platform, { root, policy }: Dialect, trees: Sides<DataTree>): FilterChanges {
   const change = { platform, root, trees, lines: differingLines(root, trees.before.roots, trees.after.roots) };
   const source = policy ?? (platform === "eos" ? EOS_POLICY : undefined);
   const forPackets = platform === "ios" || platform === "eos" ? aclChanges(change) : [];
   const { filters = [], routing = [] } = source === undefined ? {} : policyChanges(change, source);
   const others = filters.filter(({ kind }) => forPackets.length === 0 || kind !== "access-list");
-  return { filters: [...forPackets.map((list) => asRouteFilter(list, filters) ?? list), ...others], routing };
+  const lists = forPackets.map((list) => asRouteFilter(list, filters) ?? list);
+  return { filters: [...lists, ...others, ...(platform === "other" ? [] : strayEntries(change.lines))], routing };
+}
+
+/** A top-level line that can only be a part of a filter. */
+function strayEntries(lines: readonly PlacedLine[]): readonly FilterChange[] {
+  const strays = lines.filter((line) => line.above.length === 0 && FILTER_PART.test(shownLine(line)));
+  if (strays.length === 0) return [];
+  const difference = unknownDifference(strays.map(shownLine));
+  return [{ ...difference, kind: "lines", name: "outside any filter", usedBy: [], paths: strays.map(pathOf) }];
 }
 
 /** An access list may select routes. It counts as a packet filter unless routing is all that it is used for. */

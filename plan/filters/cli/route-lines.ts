@@ -1,6 +1,6 @@
 /** Prepares the policy lines of a configuration for an exact comparison, which needs more than the order of commands does. */
 import type { PolicySource } from "../../../codec/cli/policy-source.ts";
-import type { FilterName, PeerFact, PolicyLine } from "../../cli/policy/policy-lines.ts";
+import { type FilterName, type PeerFact, type PolicyLine, singleSpaced } from "../../cli/policy/policy-lines.ts";
 import { groupBy } from "../../../model/grouped.ts";
 import { type PlacedLine, nestedText } from "../../cli/placed-lines.ts";
 import { attributeOf } from "./attribute-clauses.ts";
@@ -88,7 +88,7 @@ function numbered(line: PolicyLine, filter: FilterName, highest: Map<string, num
 }
 
 function afterName(line: PlacedLine, { at, name }: FilterName): string {
-  return nestedText(line).slice(at + name.length);
+  return singleSpaced(nestedText(line)).slice(at + name.length);
 }
 
 /** `ipv4` and `ipv4 unicast` are one family. */

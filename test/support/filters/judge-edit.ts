@@ -1,5 +1,5 @@
 /** Checks the product's answer for an edit against first-match evaluation of single packets and routes. */
-import { parseAddress } from "./addresses.ts";
+import { familyOf, parseAddress } from "./addresses.ts";
 import { boundaryPackets } from "./boundary-packets.ts";
 import { boundaryRoutes, clausesOf, valuePicker } from "./boundary-routes.ts";
 import { fateFrom, packetAction } from "./packet-action.ts";
@@ -33,14 +33,18 @@ function check(change, samples, fateOf) {
   return { faults, isComplete: [...fates, ...claims.map(({ real }) => real)].every(Boolean) };
 }
 
-/** A route map has no family of its own, so it gets routes of the families that it names. */
-function familiesOf(filter) {
-  if (filter.kind !== "route map") return [filter.family];
+/** Another filter has no family of its own, so it gets routes of the families that it names, or else of those in the answer. */
+function familiesOf(filter, change) {
+  if (/^(?:prefix|access) list/u.test(filter.kind)) return [filter.family];
   const clauses = filter.entries.flatMap((entry) => entry.clauses);
   const named = new Set(
     clauses.map(({ text }) => /^(?:match|set) (ip|ipv6) (?:address|next-hop)/u.exec(text)?.[1]).filter(Boolean),
   );
-  return named.size === 0 ? ["ipv4"] : [...named].map((word) => (word === "ip" ? "ipv4" : word));
+  if (named.size > 0) return [...named].map((word) => (word === "ip" ? "ipv4" : word));
+  const answered = new Set(
+    (change === undefined ? [] : claimsOf(change)).map(({ example }) => familyOf(example.prefix)),
+  );
+  return answered.size === 0 ? ["ipv4"] : [...answered];
 }
 
 /** An IOS access list that only a routing policy uses is reported as a filter of routes. */
@@ -65,7 +69,9 @@ function checkFilter(dice, versions, filter, answer) {
   if (change?.isSelector) return checkSelector(dice, versions, filter, change);
   const routeFate = (route) => fateFrom(...versions.map((filters) => routeAction(filters, filter, route)));
   if (filter.kind !== "access list" || platform === "frr" || isAboutRoutes(change)) {
-    const routes = familiesOf(filter).flatMap((family) => boundaryRoutes(dice, family, versions, filter, SAMPLES));
+    const routes = familiesOf(filter, change).flatMap((family) =>
+      boundaryRoutes(dice, family, versions, filter, SAMPLES),
+    );
     return check(change, routes, routeFate);
   }
   const lists = versions.map((filters) =>

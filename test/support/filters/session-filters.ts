@@ -10,19 +10,17 @@ const KINDS = {
 };
 const BINDING = new RegExp(`^(${Object.keys(KINDS).join("|")}) (\\S+) (in|out)$`, "u");
 
-const depthOf = (line = "") => line.search(/\S/u);
-
-/** The `neighbor` lines. Those outside an address family have no `family`. As in a saved file, a VRF has the indented ones. */
+/** The `neighbor` lines. Those outside an address family have no `family`. */
 function neighborLines(lines) {
   const found = [];
   let scope;
-  for (const [at, line] of lines.entries()) {
+  for (const line of lines) {
     const text = line.trim();
     const [, no, peer, setting] = /^(no )?neighbor (\S+) (.+)$/u.exec(text) ?? [];
     const vrf = /\bvrf (\S+)$/u.exec(text)?.[1];
     if (text.startsWith("router ")) scope = text.startsWith("router bgp ") ? { vrf, outerVrf: vrf } : undefined;
     else if (scope === undefined) continue;
-    else if (text.startsWith("vrf ")) scope = depthOf(lines[at + 1]) > depthOf(line) ? { vrf, outerVrf: vrf } : {};
+    else if (text.startsWith("vrf ")) scope = { vrf, outerVrf: vrf };
     else if (text.startsWith("address-family "))
       scope = {
         ...scope,

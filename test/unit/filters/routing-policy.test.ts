@@ -197,6 +197,10 @@ router bgp 64500
     expect(change.verdict).toBe("unknown");
   });
 
+  test("aligned words do not hide an entry", () => {
+    expect(routing("CITY permit", "CITY    deny")[0][1]).toContain("no longer advertises");
+  });
+
   test("an expanded community list gets an example", () => {
     expect(changes("64500:1..", "64500:2..").routing[0].permits[0].example.communities).toEqual(["64500:211"]);
   });
