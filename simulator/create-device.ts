@@ -17,6 +17,7 @@ import { type FamilyName, families } from "./families/families.ts";
 import { RecordedConfig } from "./families/recorded-config.ts";
 import { readConfigText } from "./faults/device-faults.ts";
 import type { SimulatedNetwork } from "./operational/network.ts";
+import type { StateLeaf } from "./operational/state-tree.ts";
 import { type DeviceOffer, capabilityUris, defaultOffer } from "./protocols/netconf/offer.ts";
 import { SimulatorError } from "./simulator-error.ts";
 
@@ -46,6 +47,8 @@ export interface DeviceSettings {
   readonly hello?: readonly string[];
   /** Devices in one network can establish BGP sessions. */
   readonly network?: SimulatedNetwork;
+  /** State that the device cannot derive, such as routes. It replaces derived leafs, and ignores the configuration. */
+  readonly fixedState?: readonly StateLeaf[];
   /** Time that a change of running takes to show in the operational state. Default: 0. */
   readonly stateDelayMs?: number;
   /** Groups of leaf paths; a write to one leaf changes its whole group. */
@@ -69,6 +72,7 @@ export function createDevice(settings: DeviceSettings, onEdit: (edit: ReceivedEd
     quirks: [...(settings.family === undefined ? [] : families[settings.family].quirks), ...(settings.quirks ?? [])],
     mirrors: (settings.mirrors ?? []).map((paths) => mirrorOf(schema, paths)),
     network: settings.network,
+    fixedState: settings.fixedState,
     stateDelayMs: settings.stateDelayMs,
     clock: systemClock,
   });

@@ -39,6 +39,7 @@ import { storedByHabits } from "./faults/write-habits.ts";
 import { EffectiveConfig } from "./operational/effective-config.ts";
 import type { SimulatedNetwork } from "./operational/network.ts";
 import { OperationalState } from "./operational/operational-state.ts";
+import type { StateLeaf } from "./operational/state-tree.ts";
 import type { SessionId } from "./protocols/netconf/netconf-names.ts";
 import type { DeviceOffer } from "./protocols/netconf/offer.ts";
 import { readEdit } from "./protocols/netconf/read-edit.ts";
@@ -96,6 +97,7 @@ export interface DeviceOptions {
   readonly mirrors: readonly Mirror[];
   readonly quirks: readonly Quirk[];
   readonly network?: SimulatedNetwork | undefined;
+  readonly fixedState?: readonly StateLeaf[] | undefined;
   readonly stateDelayMs?: number | undefined;
   readonly clock: Clock;
   readonly onEdit: (edit: ReceivedEdit) => void;
@@ -148,6 +150,7 @@ export class Device {
     this.#operational = new OperationalState(
       () => this.#effective.at(this.#clock.now(), this.datastores.running),
       options.network,
+      options.fixedState,
     );
   }
 

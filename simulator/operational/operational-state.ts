@@ -6,18 +6,20 @@ import { junos } from "./models/junos.ts";
 import { openconfig } from "./models/openconfig.ts";
 import { srlinux } from "./models/srlinux.ts";
 import { type Router, SimulatedNetwork, type StateModel } from "./network.ts";
-import { withLeafs } from "./state-tree.ts";
+import { type StateLeaf, withLeafs } from "./state-tree.ts";
 
 const MODELS: readonly StateModel[] = [ietf, openconfig, iosxe, srlinux, junos];
 
 export class OperationalState {
   readonly #running: () => DataTree;
   readonly #network: SimulatedNetwork;
+  readonly #fixed: readonly StateLeaf[];
   readonly #routers = new WeakMap<DataTree, Router>();
 
-  constructor(running: () => DataTree, network = new SimulatedNetwork()) {
+  constructor(running: () => DataTree, network = new SimulatedNetwork(), fixed: readonly StateLeaf[] = []) {
     this.#running = running;
     this.#network = network;
+    this.#fixed = fixed;
     network.join(this);
   }
 
@@ -37,7 +39,7 @@ export class OperationalState {
         ...neighbors.flatMap((each) => sessionState?.(each, this.#network.sessionState(this, each)) ?? []),
       ];
     });
-    return withLeafs(tree, leafs);
+    return withLeafs(tree, [...leafs, ...this.#fixed]);
   }
 
   stop(): void {
