@@ -37,7 +37,8 @@ function lldpNeighbor(node: DataNode, key: KeyAt): ReturnType<YangSource["fields
 }
 
 const OC_INSTANCE = "openconfig-network-instance:network-instances/network-instance";
-const OC_PROTOCOL = `${OC_INSTANCE}/protocols/protocol`;
+export const OC_PROTOCOL = `${OC_INSTANCE}/protocols/protocol`;
+export const OC_PREFIX_COUNTS = `${OC_PROTOCOL}/bgp/neighbors/neighbor/afi-safis/afi-safi/state/prefixes`;
 const IP_FAMILIES = ["ipv4-unicast", "ipv6-unicast"];
 
 const openconfig: Sources = {
@@ -54,7 +55,7 @@ const openconfig: Sources = {
   ],
   "bgp-sent": [
     {
-      rows: `${OC_PROTOCOL}/bgp/neighbors/neighbor/afi-safis/afi-safi/state/prefixes`,
+      rows: OC_PREFIX_COUNTS,
       fields: (node, key) => ({
         name: key("neighbor/neighbor-address"),
         vrf: key("network-instance/name"),

@@ -9,12 +9,12 @@ import type { MonitoredKind } from "../../plan/documents/health-check.ts";
 import type { TableSource } from "../../plan/state/collect-tables.ts";
 import { type StateRow, type TableName, stateRow } from "../../plan/state/tables.ts";
 import { existingPaths, select } from "../../resources/mapping/local-names.ts";
-import { peerSubject } from "../../resources/status.ts";
+import { type StatusSubject, peerSubject } from "../../resources/status.ts";
 import { familyFor } from "../../services/resources/device-family.ts";
 import { type DeviceModel, DeviceState, statusReader, unreadableAt } from "./device-state.ts";
 import { TABLE_SOURCES, type YangSource } from "./table-sources.ts";
 
-type ReadPath = (path: PathPattern) => Promise<ReadTree>;
+export type ReadPath = (path: PathPattern) => Promise<ReadTree>;
 
 export function yangTableSource(model: DeviceModel, read: ReadPath): TableSource {
   const state = new DeviceState(model, wholeAndOnce(read));
@@ -33,7 +33,7 @@ export function yangTableSource(model: DeviceModel, read: ReadPath): TableSource
 }
 
 /** Reads each path once. Throws if the reply has a node there that does not fit the modules: its row would be missing. */
-function wholeAndOnce(read: ReadPath): ReadPath {
+export function wholeAndOnce(read: ReadPath): ReadPath {
   const replies = new Map<string, Promise<ReadTree>>();
   return async (path) => {
     const reply = await getOrCreate(replies, formatInstancePath(path), () => read(path));
@@ -79,8 +79,7 @@ async function sourceRows(state: DeviceState, { table, family, sources }: TableS
     const tree = await state.tree(pathOf(state.model.schema, source) ?? "");
     for (const { node, keys } of nodesAt(tree, source.rows.split("/"), new Map())) {
       const { name = "", vrf, ...rest } = source.fields(node, (each) => keys.get(each));
-      // Older releases of Junos call the default instance `master`.
-      const subject = peerSubject(name, family === "junos" && vrf === "master" ? undefined : vrf);
+      const subject = reportedPeer(family, name, vrf);
       const spelled = table.startsWith("bgp") ? subject.name : name;
       if (!Number.isNaN(rest.value)) rows.push(stateRow(table, { ...rest, name: spelled, vrf: subject.vrf }));
     }
@@ -88,6 +87,11 @@ async function sourceRows(state: DeviceState, { table, family, sources }: TableS
   // A device with an address has at least a connected route.
   if (table === "routes" && rows.length === 0) throw new Error("the device reports no route counts");
   return rows;
+}
+
+/** Older releases of Junos call the default instance `master`. */
+export function reportedPeer(family: string, address: string, vrf: string | undefined): StatusSubject {
+  return peerSubject(address, family === "junos" && vrf === "master" ? undefined : vrf);
 }
 
 interface Located {

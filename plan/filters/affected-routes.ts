@@ -25,7 +25,8 @@ export interface RouteLoss {
   readonly isCertain: boolean;
 }
 
-type Effect = "denied" | "may be denied" | "modified" | "may be modified" | "unknown" | "may be permitted";
+type Effect =
+  "denied" | "may be denied" | "modified" | "may be modified" | "unknown" | "permitted" | "may be permitted";
 
 interface Finding {
   readonly routes: SessionRoutes;
@@ -55,9 +56,9 @@ function* findingsOf(routes: SessionRoutes): Steps<readonly Finding[]> {
   const { change, session } = routes;
   const passing = new Set(prefixesIn(routes.passing));
   const found: { readonly prefix: string; readonly effect: Effect }[] = [];
-  for (const [index, prefix] of [...new Set([...passing, ...prefixesIn(routes.table)])].entries()) {
+  for (const [index, prefix] of [...new Set([...passing, ...prefixesIn(routes.offered)])].entries()) {
     if (index % PREFIXES_IN_A_TURN === 0) yield;
-    const effect = passing.has(prefix) ? effectOnPassing(change, session, prefix) : effectOnOther(change, prefix);
+    const effect = (passing.has(prefix) ? effectOnPassing : effectOnOther)(change, session, prefix);
     if (effect !== undefined) found.push({ prefix, effect });
   }
   return groupBy(found, ({ effect }) => effect).map((same) => ({
@@ -78,20 +79,23 @@ function effectOnPassing(change: RoutingChange, { direction }: Session, prefix: 
   return undefined;
 }
 
-/** Never certain: BGP may not have this route of the routing table. */
-function effectOnOther(change: RoutingChange, prefix: string): Effect | undefined {
+/** Outbound it is never certain: BGP may not have this route of the routing table. */
+function effectOnOther(change: RoutingChange, { direction }: Session, prefix: string): Effect | undefined {
   const fates = change.fatesOfPrefix(prefix);
+  if (fates.has("permitted") && fates.size === 1 && direction === "in") return "permitted";
   return fates.has("permitted") || fates.has("unknown") ? "may be permitted" : undefined;
 }
 
 /** A check ignores what is sent to an internal peer, and to the peer that supplies it. A rejected route may have another path. */
 function lossOf({ routes, effect, prefixes }: Finding): readonly RouteLoss[] {
-  const { row, session, isInternal, supplied } = routes;
+  const { row, session, isInternal, supplied, isOnlyCounted } = routes;
   if (row === undefined || (effect !== "denied" && effect !== "may be denied")) return [];
   if (session.direction === "in") return [{ table: "bgp-received", row, prefixes, isCertain: false }];
   const own = new Set(prefixesIn(supplied));
   const lost = isInternal === true ? [] : prefixes.filter((prefix) => !own.has(prefix));
-  return lost.length === 0 ? [] : [{ table: "bgp-sent", row, prefixes: lost, isCertain: effect === "denied" }];
+  // A count may fall by its tolerance.
+  const isCertain = effect === "denied" && isOnlyCounted !== true;
+  return lost.length === 0 ? [] : [{ table: "bgp-sent", row, prefixes: lost, isCertain }];
 }
 
 function peersText(sessions: readonly Session[]): string {
@@ -110,24 +114,26 @@ function findingNotes(findings: readonly Finding[]): readonly string[] {
 function sentence({ routes, effect, prefixes }: Finding, peers: string, areSeveralPeers: boolean): string {
   const names = namesText(prefixes, SHOWN_PREFIXES);
   const [is, it, its] = prefixes.length === 1 ? ["is", "it", "its"] : ["are", "them", "their"];
-  if (effect === "may be permitted")
-    return `${names} ${is} in the routing table today, and may now be sent to ${peers}`;
   const isInbound = routes.session.direction === "in";
+  const will = effect.startsWith("may") ? "may" : "will";
+  if (effect.endsWith("permitted"))
+    return isInbound
+      ? `${names} ${is} rejected from ${peers} today, and ${will} be accepted`
+      : `${names} ${is} in the routing table today, and may now be sent to ${peers}`;
   const today = isInbound
     ? `${names} ${is} accepted from ${peers} today`
     : `${peers} ${areSeveralPeers ? "are" : "is"} sent ${names} today`;
   if (effect === "unknown") return `${today}, and the effect on ${it} is unknown`;
-  const will = effect.startsWith("may") ? "may" : "will";
   if (effect.endsWith("modified")) return `${today}, and ${its} attributes ${will} change`;
   return `${today}, and ${will} ${isInbound ? "be rejected" : `lose ${it}`}`;
 }
 
 function problemNotes(listed: readonly SessionRoutes[]): readonly string[] {
-  const problems = listed.flatMap(({ session, passing, table }) => {
+  const problems = listed.flatMap(({ session, passing, offered }) => {
     const failed = (list: Listed | undefined, subject: string) =>
       list !== undefined && "problem" in list ? [{ session, subject, problem: list.problem }] : [];
-    const verb = session.direction === "in" ? "are accepted from" : "are sent to";
-    return [...failed(passing, verb), ...failed(table, "may now be sent to")];
+    const verb = session.direction === "in" ? "accepted from" : "sent to";
+    return [...failed(passing, `are ${verb}`), ...failed(offered, `may now be ${verb}`)];
   });
   return groupBy(problems, ({ session, subject, problem }) => [session.family, subject, problem].join()).map((same) => {
     const [{ session, subject, problem }] = same;

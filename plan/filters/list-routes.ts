@@ -3,14 +3,22 @@ import { getOrCreate } from "../../model/grouped.ts";
 import { ipv6Address } from "../../model/values/canonical-address.ts";
 import { type TableSource, collectTables } from "../state/collect-tables.ts";
 import { Budget } from "../state/list-prefixes.ts";
-import type { PeerScope, PrefixSource, RouteScope } from "../state/prefix-source.ts";
+import type { PeerPrefixSource, PeerScope, PrefixSource, RouteScope } from "../state/prefix-source.ts";
 import { type StateRow, type StateTable, type TableName, isUp, tableIn } from "../state/tables.ts";
 import { inVrf, isSameScope, keyParts, sumOf, totalsOf } from "../state/totals.ts";
 import type { RoutingChange, Session } from "./filter-change.ts";
 
-export interface RouteReader {
+export interface RouteSources {
   readonly tables: TableSource;
-  readonly prefixes: Pick<PrefixSource, "received" | "sent" | "known">;
+  /** Without `known`, the device lists no routing table, and a state check compares only its counts. */
+  readonly prefixes: PeerPrefixSource & Partial<Pick<PrefixSource, "known">>;
+  /** The name of the default VRF in the tables, if it has one there. */
+  readonly defaultVrf?: () => Promise<string | undefined>;
+}
+
+export interface RouteReader extends RouteSources {
+  /** No list starts once it is true. */
+  readonly isLate: () => boolean;
   /** The text of a failed read. */
   readonly describe: (error: unknown) => string;
 }
@@ -27,8 +35,10 @@ export interface SessionRoutes {
   readonly isInternal?: boolean;
   /** Outbound, if the change may deny routes: the prefixes accepted from that peer. */
   readonly supplied?: Listed | undefined;
-  /** Outbound, if the change may permit routes: the routing table. */
-  readonly table?: Listed | undefined;
+  /** If the change may permit routes: the prefixes before the import policy, or the routing table. */
+  readonly offered?: Listed | undefined;
+  /** A state check compares counts in place of these prefixes. */
+  readonly isOnlyCounted?: boolean;
 }
 
 /** A session that is not established has no routes, and is left out. It does not throw. */
@@ -38,9 +48,11 @@ export async function listRoutes(
 ): Promise<readonly SessionRoutes[]> {
   const changed = changes.filter(({ verdict }) => verdict !== "same");
   const wanted = changed.flatMap((change) => change.sessions.map((session) => ({ change, session })));
-  const needed = new Set(wanted.flatMap(neededTables));
+  const listsTable = reader.prefixes.known !== undefined;
+  const needed = new Set(wanted.flatMap((each) => neededTables(each, listsTable)));
   const tables = await collectTables((name) => (needed.has(name) ? reader.tables(name) : undefined), reader.describe);
-  const lister = new Lister(tables, reader);
+  const defaultVrf = await reader.defaultVrf?.().catch(() => undefined);
+  const lister = new Lister(tables, reader, defaultVrf);
   const listed: SessionRoutes[] = [];
   for (const each of wanted) listed.push(...(await lister.routesOf(each)));
   return listed;
@@ -48,9 +60,9 @@ export async function listRoutes(
 
 type Subject = Pick<SessionRoutes, "change" | "session">;
 
-function neededTables({ change, session }: Subject): readonly TableName[] {
+function neededTables({ change, session }: Subject, listsTable: boolean): readonly TableName[] {
   if (session.direction === "in") return ["bgp", "bgp-received"];
-  return ["bgp", "bgp-received", "bgp-sent", ...(change.mayOpen ? (["routes"] as const) : [])];
+  return ["bgp", "bgp-received", "bgp-sent", ...(change.mayOpen && listsTable ? (["routes"] as const) : [])];
 }
 
 const NO_COUNT = "the device reports no count";
@@ -58,17 +70,19 @@ const NO_COUNT = "the device reports no count";
 class Lister {
   readonly #tables: readonly StateTable[];
   readonly #reader: RouteReader;
+  readonly #defaultVrf: string | undefined;
   readonly #budget = new Budget();
   readonly #lists = new Map<string, Promise<Listed>>();
 
-  constructor(tables: readonly StateTable[], reader: RouteReader) {
+  constructor(tables: readonly StateTable[], reader: RouteReader, defaultVrf: string | undefined) {
     this.#tables = tables;
     this.#reader = reader;
+    this.#defaultVrf = defaultVrf;
   }
 
   async routesOf(subject: Subject): Promise<readonly SessionRoutes[]> {
-    const { change, session } = subject;
-    const { vrf, family, direction } = session;
+    const { session } = subject;
+    const { vrf = this.#defaultVrf, family } = session;
     // IOS configures addresses in upper case.
     const peer = ipv6Address(session.peer);
     const unlisted = (problem: string): readonly SessionRoutes[] => [{ ...subject, passing: { problem } }];
@@ -78,15 +92,20 @@ class Lister {
     if (state === undefined) return unlisted("the device reports no such session");
     if (!isUp(state.value)) return [];
     if (family !== "ipv4" && family !== "ipv6") return unlisted("Tenure lists only unicast routes");
+    return [await this.#established(subject, { peer, vrf, family }, state.internal === true)];
+  }
 
-    const scope: PeerScope = { peer, vrf, family };
-    const kind = direction === "in" ? "received" : "sent";
+  async #established({ change, session }: Subject, scope: PeerScope, isInternal: boolean): Promise<SessionRoutes> {
+    const kind = session.direction === "in" ? "received" : "sent";
     const passing = await this.#ofPeer(kind, scope);
-    const routes = { ...subject, passing, row: this.#rowOf(kind, scope), isInternal: state.internal === true };
-    if (direction === "in" || "problem" in passing) return [routes];
+    const isOnlyCounted = this.#reader.prefixes.known === undefined;
+    const routes = { change, session, passing, row: this.#rowOf(kind, scope), isInternal, isOnlyCounted };
+    if ("problem" in passing) return routes;
+    if (session.direction === "in")
+      return { ...routes, offered: change.mayOpen ? await this.#prePolicy(scope, passing.prefixes.length) : undefined };
     const mayDeny = change.denies.length > 0 || change.verdict === "unknown";
-    const supplied = mayDeny && !routes.isInternal ? await this.#ofPeer("received", scope) : undefined;
-    return [{ ...routes, supplied, table: change.mayOpen ? await this.#routingTable(scope) : undefined }];
+    const supplied = mayDeny && !isInternal ? await this.#ofPeer("received", scope) : undefined;
+    return { ...routes, supplied, offered: change.mayOpen ? await this.#routingTable(scope) : undefined };
   }
 
   #rowOf(kind: "received" | "sent", { peer, vrf, family }: PeerScope): StateRow | undefined {
@@ -100,15 +119,30 @@ class Lister {
     return this.#list(`${kind} ${row.key}`, Number(row.value), () => this.#reader.prefixes[kind](scope));
   }
 
-  async #routingTable({ vrf, family }: RouteScope): Promise<Listed> {
+  /** Undefined if the device keeps no rejected prefix, which does not mean that the peer sends none. */
+  async #prePolicy(scope: PeerScope, accepted: number): Promise<Listed | undefined> {
+    const { prefixes, describe } = this.#reader;
+    try {
+      const size = await prefixes.prePolicyCount(scope);
+      if (size <= accepted) return undefined;
+      return await this.#list(`pre-policy ${JSON.stringify(scope)}`, size, () => prefixes.prePolicy(scope));
+    } catch (error) {
+      return { problem: describe(error) };
+    }
+  }
+
+  async #routingTable({ vrf, family }: RouteScope): Promise<Listed | undefined> {
+    const { known } = this.#reader.prefixes;
+    if (known === undefined) return undefined;
     const counts = tableIn(this.#tables, "routes");
     const total = totalsOf(counts).find((each) => isSameScope(each, { name: "", vrf, detail: family, family }));
     if (total === undefined) return { problem: counts.problem ?? NO_COUNT };
-    return this.#list(total.key, sumOf(total.rows), () => this.#reader.prefixes.known({ vrf, family }));
+    return this.#list(total.key, sumOf(total.rows), () => known({ vrf, family }));
   }
 
   #list(key: string, size: number, read: () => Promise<readonly string[]>): Promise<Listed> {
     return getOrCreate(this.#lists, key, async (): Promise<Listed> => {
+      if (this.#reader.isLate()) return { problem: "the earlier lists took too long" };
       if (!this.#budget.take(size)) return { problem: "they exceed the limits of a listing" };
       try {
         return { prefixes: await read() };

@@ -24,14 +24,21 @@ export interface RoutePath {
 }
 
 /** Each prefix is in the form of `canonicalPrefix`. A function throws if it cannot tell all of its result. */
-export interface PrefixSource {
+export interface PeerPrefixSource {
+  /** The prefixes of this peer that the import policy has accepted. */
+  received(scope: PeerScope): Promise<readonly string[]>;
+  sent(scope: PeerScope): Promise<readonly string[]>;
+  /** Those before the import policy, as far as the device keeps them. No state table counts them. */
+  prePolicy(scope: PeerScope): Promise<readonly string[]>;
+  /** The size of that list. If the device keeps no rejected prefixes, it is 0 or the number of accepted ones. */
+  prePolicyCount(scope: PeerScope): Promise<number>;
+}
+
+export interface PrefixSource extends PeerPrefixSource {
   /** Without link-local and multicast prefixes. */
   routes(scope: RouteScope): Promise<readonly RoutePath[]>;
   /** The prefixes of the same table, also those without a usable next hop, such as that of an aggregate. */
   known(scope: RouteScope): Promise<readonly string[]>;
   /** The paths of exactly this prefix, without listing the table. Empty if only a shorter prefix covers it. */
   route(scope: RouteScope, prefix: string): Promise<readonly RoutePath[]>;
-  /** The prefixes of this peer that the import policy has accepted. */
-  received(scope: PeerScope): Promise<readonly string[]>;
-  sent(scope: PeerScope): Promise<readonly string[]>;
 }

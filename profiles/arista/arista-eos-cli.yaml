@@ -115,6 +115,16 @@ shell:
       ipv6: show ipv6 bgp peers {peer} advertised-routes vrf {vrf}
       patterns: *bgp-rows
       ignore: *bgp-headings
+    prePolicy:
+      ipv4: show ip bgp neighbors {peer} received-routes vrf {vrf}
+      ipv6: show ipv6 bgp peers {peer} received-routes vrf {vrf}
+      patterns: *bgp-rows
+      ignore: *bgp-headings
+      count:
+        ipv4: show ip bgp summary vrf {vrf}
+        ipv6: show ipv6 bgp summary vrf {vrf}
+        # The column PfxRcd.
+        patterns: ['(?<name>\S+) +4 +\S+(?: +\d+){4} +\S+ +[A-Z]\S*(?: +(?<count>\d+))?']
 
 softReferences:
   - { from: /route-map/match-ip-address-prefix-list, to: /ip-prefix-list/name }

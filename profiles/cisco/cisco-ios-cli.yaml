@@ -216,7 +216,11 @@ shell:
         - '(?<another>[^\d:]{0,5}[^\s\d:]) {12}.*'
         - 'Originating default network (?<prefix>\S+)'
         - ' ?Total number of prefixes (?<total>\d+)'
-      ignore: &bgp-headings ['^(?:BGP table version is|[\w ]+ codes:|Route Distinguisher:|(?:Import|Export) Map:|AF-Private Import) ', '^ +Network +Next Hop ', '^ {12}']
+      ignore: &bgp-headings
+        - '^(?:BGP table version is|[\w ]+ codes:|Route Distinguisher:|(?:Import|Export) Map:|AF-Private Import) '
+        - '^ +Network +Next Hop '
+        - '^ {12}'
+        - '^% ?Inbound soft reconfiguration not enabled'
     sent:
       ipv4: show bgp ipv4 unicast neighbors {peer} advertised-routes
       ipv6: show bgp ipv6 unicast neighbors {peer} advertised-routes
@@ -225,6 +229,22 @@ shell:
         ipv6: show bgp vpnv6 unicast vrf {vrf} neighbors {peer} advertised-routes
       patterns: *bgp-rows
       ignore: *bgp-headings
+    prePolicy:
+      ipv4: show bgp ipv4 unicast neighbors {peer} received-routes
+      ipv6: show bgp ipv6 unicast neighbors {peer} received-routes
+      inVrf:
+        ipv4: show bgp vpnv4 unicast vrf {vrf} neighbors {peer} received-routes
+        ipv6: show bgp vpnv6 unicast vrf {vrf} neighbors {peer} received-routes
+      patterns: *bgp-rows
+      ignore: *bgp-headings
+      count:
+        ipv4: show bgp ipv4 unicast neighbors {peer}
+        ipv6: show bgp ipv6 unicast neighbors {peer}
+        inVrf:
+          ipv4: show bgp vpnv4 unicast vrf {vrf} neighbors {peer}
+          ipv6: show bgp vpnv6 unicast vrf {vrf} neighbors {peer}
+        # IOS saves a copy of each route that the policy rejects or modifies, so the sum may be too high.
+        patterns: ['^\s*Prefixes Current:\s+\d+\s+(?<count>\d+)', '^\s*Saved \(soft-reconfig\):\s+n/a\s+(?<count>\d+)']
 
 softReferences:
   - { from: /route-map/match-ip-address-prefix-list, to: /ip-prefix-list/name }

@@ -112,13 +112,26 @@ shell:
         - '(?<another>[^\d:]{0,5}[^\s\d:]) {12}.*'
         - 'Originating default network (?<prefix>\S+)'
         - 'Displayed +(?<total>\d+) routes and \d+ total paths'
-        - 'Total number of prefixes (?<total>\d+)'
-      ignore: &bgp-headings ['^(?:BGP table version is|Default local pref|[\w ]+ codes:) ', '^ +Network +Next Hop ', '^ {12}']
+        - 'Total number of prefixes (?<total>\d+)(?: \(\d+ filtered\))?'
+      ignore: &bgp-headings
+        - '^(?:BGP table version is|Default local pref|[\w ]+ codes:) '
+        - '^ +Network +Next Hop '
+        - '^ {12}'
+        - '^% Inbound soft reconfiguration not enabled'
     sent:
       ipv4: show bgp vrf {vrf} ipv4 unicast neighbors {peer} advertised-routes
       ipv6: show bgp vrf {vrf} ipv6 unicast neighbors {peer} advertised-routes
       patterns: *bgp-rows
       ignore: *bgp-headings
+    prePolicy:
+      ipv4: show bgp vrf {vrf} ipv4 unicast neighbors {peer} received-routes
+      ipv6: show bgp vrf {vrf} ipv6 unicast neighbors {peer} received-routes
+      patterns: *bgp-rows
+      ignore: *bgp-headings
+      count:
+        ipv4: show bgp vrf {vrf} ipv4 unicast neighbors {peer} prefix-counts
+        ipv6: show bgp vrf {vrf} ipv6 unicast neighbors {peer} prefix-counts
+        patterns: ['^ +Adj-in: (?<count>\d+)']
   access:
     # vtysh has no command that shows its session.
     session: { patterns: ['^Last login: .* from (?<source>\S+)'] }

@@ -1,14 +1,14 @@
 /** The prefixes of a CLI device, from the show commands in `shell.prefixes`. */
 import { ipv4Prefix } from "../../model/values/canonical-address.ts";
 import { DEFAULT_VRF } from "../../plan/cli/access/session-route.ts";
-import type { PrefixRules } from "../../plan/device/profile/cli-tables.ts";
+import type { CountRule, ListingRule, PrefixRules, ScopedCommands } from "../../plan/device/profile/cli-tables.ts";
 import type { PeerScope, PrefixSource, RoutePath, RouteScope } from "../../plan/state/prefix-source.ts";
+import { groupsIn, refusalIn } from "./output-groups.ts";
 import { type ListedEntry, parseListing } from "./prefix-listing.ts";
-import { type RunCommand, showCommand, unknownOutput } from "./show-command.ts";
+import { type RunCommand, refusedCommand, showCommand, unknownOutput } from "./show-command.ts";
 
 const LINK_LOCAL_OR_MULTICAST = /^(?:169\.254\.|2(?:2[4-9]|3\d)\.|fe[89ab][\da-f]:|ff[\da-f]{2}:)/u;
 
-type ListName = Exclude<keyof PrefixSource, "known">;
 type Values = Readonly<Record<string, string>>;
 
 interface Listing {
@@ -18,32 +18,49 @@ interface Listing {
 
 export function cliPrefixSource(rules: PrefixRules, run: RunCommand): PrefixSource {
   const protocols = new Map(Object.entries(rules.protocols ?? {}));
-  const list = async (name: ListName, { vrf, family }: RouteScope, values: Values = {}): Promise<Listing> => {
-    const rule = rules[name];
-    const commands = vrf === undefined ? rule : (rule.inVrf ?? rule);
-    const command = showCommand(commands[family], { ...values, vrf: vrf ?? DEFAULT_VRF });
+  const list = async (rule: ListingRule, scope: RouteScope, values: Values = {}): Promise<Listing> => {
+    const command = commandIn(rule, scope, values);
     return { command, entries: parseListing(rule, command, await run(command)) };
   };
-  const peerPrefixes = async (name: "received" | "sent", scope: PeerScope): Promise<readonly string[]> => {
-    const { entries } = await list(name, scope, { peer: scope.peer });
+  const peerPrefixes = async (rule: ListingRule, scope: PeerScope): Promise<readonly string[]> => {
+    const { entries } = await list(rule, scope, { peer: scope.peer });
     return [...new Set(entries.map(({ prefix }) => prefix))];
   };
   return {
     async routes(scope) {
-      const paths = usablePaths(await list("routes", scope), protocols);
+      const paths = usablePaths(await list(rules.routes, scope), protocols);
       return paths.filter(({ prefix }) => !LINK_LOCAL_OR_MULTICAST.test(prefix));
     },
     async known(scope) {
-      const { entries } = await list("routes", scope);
+      const { entries } = await list(rules.routes, scope);
       return [...new Set(entries.map(({ prefix }) => prefix))].filter((each) => !LINK_LOCAL_OR_MULTICAST.test(each));
     },
     async route(scope, prefix) {
-      const paths = usablePaths(await list("route", scope, prefixValues(prefix)), protocols);
+      const paths = usablePaths(await list(rules.route, scope, prefixValues(prefix)), protocols);
       return paths.filter((path) => path.prefix === prefix);
     },
-    received: (scope) => peerPrefixes("received", scope),
-    sent: (scope) => peerPrefixes("sent", scope),
+    received: (scope) => peerPrefixes(rules.received, scope),
+    sent: (scope) => peerPrefixes(rules.sent, scope),
+    prePolicy: async (scope) => (rules.prePolicy === undefined ? [] : peerPrefixes(rules.prePolicy, scope)),
+    prePolicyCount: async (scope) => (rules.prePolicy === undefined ? 0 : peerCount(rules.prePolicy.count, scope, run)),
   };
+}
+
+function commandIn(rule: ScopedCommands, { vrf, family }: RouteScope, values: Values): string {
+  const commands = vrf === undefined ? rule : (rule.inVrf ?? rule);
+  return showCommand(commands[family], { ...values, vrf: vrf ?? DEFAULT_VRF });
+}
+
+/** Adds up the group `count`. In an output for several peers, the group `name` tells them apart. */
+async function peerCount(rule: CountRule, scope: PeerScope, run: RunCommand): Promise<number> {
+  const { peer } = scope;
+  const command = commandIn(rule, scope, { peer });
+  const output = await run(command);
+  const refusal = refusalIn(output);
+  if (refusal !== undefined) throw refusedCommand(command, refusal);
+  const own = groupsIn(output, rule.patterns).filter(({ name = peer }) => name === peer);
+  if (own.length === 0) throw unknownOutput(command, `no count for ${peer}`);
+  return own.reduce((sum, { count = "0" }) => sum + Number(count), 0);
 }
 
 function prefixValues(prefix: string): Values {

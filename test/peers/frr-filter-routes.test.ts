@@ -7,10 +7,14 @@ import { startSite } from "../support/pipeline-site.ts";
 import { UNDRAIN, procedureLab } from "../support/procedure-lab.ts";
 
 const ISP = "203.0.113.2";
-const [LOST, KEPT, NEW] = ["192.0.2.0/28", "192.0.2.16/28", "192.0.2.128/28"];
+const LOST = "192.0.2.0/28";
+const KEPT = "192.0.2.16/28";
+const NEW = "192.0.2.128/28";
 const THEIRS = ["198.51.100.0/28", "198.51.100.16/28"];
+const REJECTED = "198.51.100.32/28";
 const CHECKED = "--check state --check-delay 0s --settle 0s --check-hold 0s";
 const WITHDRAW = `ip prefix-list OURS seq 2 deny ${LOST}\n`;
+const ACCEPT = `ip prefix-list CUSTOMER seq 20 permit ${REJECTED}\n`;
 const ALLOW = `If the loss is intended, add to the check's except: ${LOST}@default`;
 
 const router = (own, asn, peer, peerAsn, networks) => `bgp route-map delay-timer 1
@@ -30,6 +34,7 @@ exit
 ip route ${NEW} blackhole
 ip prefix-list OURS seq 10 permit 192.0.2.0/25 le 28
 ip prefix-list FIRST seq 10 permit ${THEIRS[0]}
+ip prefix-list CUSTOMER seq 10 permit 198.51.100.0/27 le 28
 bgp community-list standard BLOCKED seq 5 permit 64500:666
 route-map OUT deny 10
 match community BLOCKED
@@ -38,6 +43,7 @@ route-map IN permit 20
 exit
 ${router("203.0.113.1", 64500, ISP, 64501, [LOST, KEPT, NEW])}
 neighbor ${ISP} prefix-list OURS out
+neighbor ${ISP} prefix-list CUSTOMER in
 neighbor ${ISP} route-map OUT out
 neighbor ${ISP} route-map IN in`;
 
@@ -48,9 +54,12 @@ describe.skipIf(lacksRouters)("an FRR edge", () => {
   const ispHas = (prefixes) =>
     eventually("the provider's table", async () => {
       const { routes } = JSON.parse(await isp.vtysh("show bgp ipv4 unicast json"));
-      expect(Object.keys(routes).sort()).toEqual([...prefixes, ...THEIRS].sort());
+      expect(Object.keys(routes).sort()).toEqual([...prefixes, ...THEIRS, REJECTED].sort());
       return true;
     });
+
+  const edgeShows = (command, text) =>
+    eventually(`${text} in ${command}`, async () => (await edge.vtysh(command)).includes(text) || undefined);
 
   beforeAll(async () => {
     site = await startSite({ transaction: {} });
@@ -60,13 +69,10 @@ describe.skipIf(lacksRouters)("an FRR edge", () => {
     await edge.connect(isp);
     await edge.vtysh(`configure\n${EDGE}`);
     await isp.vtysh(
-      `configure\ninterface to-e1\nip address ${ISP}/30\nexit\n${router(ISP, 64501, "203.0.113.1", 64500, THEIRS)}`,
+      `configure\ninterface to-e1\nip address ${ISP}/30\nexit\n${router(ISP, 64501, "203.0.113.1", 64500, [...THEIRS, REJECTED])}`,
     );
     await ispHas([LOST, KEPT]);
-    await eventually(
-      "the provider's routes",
-      async () => (await edge.vtysh("show ip route")).includes(THEIRS[1]) || undefined,
-    );
+    await edgeShows("show ip route", THEIRS[1]);
     await lab.add("e1", edge.port, edge.login, "--provider cli --provider-option managementSource=127.0.0.1");
   });
   afterAll(() => Promise.all([site, edge, isp].map((each) => each?.stop())));
@@ -102,6 +108,22 @@ describe.skipIf(lacksRouters)("an FRR edge", () => {
       `e1: ${THEIRS[0]} is accepted from ${ISP} today, and will be rejected`,
       `e1: ${THEIRS[1]} is accepted from ${ISP} today, and its attributes will change`,
     ]);
+  });
+
+  test("a router that does not keep its rejected routes names none, and gives no warning", async () => {
+    expect((await lab.plan("load e1 @", ACCEPT)).cautions).toEqual([]);
+  });
+
+  test("with soft reconfiguration, the plan names the rejected route that the router then accepts", async () => {
+    const keep = `router bgp 64500\n address-family ipv4 unicast\n  neighbor ${ISP} soft-reconfiguration inbound\n`;
+    await site.apply(await lab.plan("load e1 @", keep));
+    await edgeShows(`show bgp ipv4 unicast neighbors ${ISP} received-routes`, REJECTED);
+    expect(await edge.vtysh("show ip route")).not.toContain(REJECTED);
+
+    const plan = await lab.plan("load e1 @", ACCEPT);
+    expect(plan.cautions).toEqual([`e1: ${REJECTED} is rejected from ${ISP} today, and will be accepted`]);
+    expect((await site.apply(plan)).state).toBe("applied");
+    await edgeShows("show ip route", REJECTED);
   });
 
   test("other routes leave the approved change as it is, and the peer gets what the plan has named", async () => {

@@ -69,6 +69,9 @@ export const EVIDENCE: Readonly<Record<string, Readonly<Record<string, Recording
     "show bgp vpnv4 unicast vrf {vrf} neighbors {peer} advertised-routes": genie(
       "ShowBgpNeighborsAdvertisedRoutes/cli/equal/golden_output6_output.txt",
     ),
+    "show bgp vpnv4 unicast vrf {vrf} neighbors {peer} received-routes": genie(
+      "ShowBgpNeighborsReceivedRoutes/cli/equal/golden_output3_output.txt",
+    ),
   },
   "arista-eos-cli": {
     "show interfaces": ntc("arista_eos/show_interfaces"),
@@ -100,6 +103,8 @@ export const EVIDENCE: Readonly<Record<string, Readonly<Record<string, Recording
       ...["ipv4", "ipv6"].flatMap((family) => [
         `show bgp vrf {vrf} ${family} unicast neighbors {peer} routes`,
         `show bgp vrf {vrf} ${family} unicast neighbors {peer} advertised-routes`,
+        `show bgp vrf {vrf} ${family} unicast neighbors {peer} received-routes`,
+        `show bgp vrf {vrf} ${family} unicast neighbors {peer} prefix-counts`,
       ]),
     ]),
   },
@@ -120,6 +125,13 @@ export const WITHOUT_EVIDENCE: Readonly<Record<string, readonly string[]>> = {
     "show bgp ipv4 unicast neighbors {peer} advertised-routes",
     "show bgp ipv6 unicast neighbors {peer} advertised-routes",
     "show bgp vpnv6 unicast vrf {vrf} neighbors {peer} advertised-routes",
+    "show bgp ipv4 unicast neighbors {peer} received-routes",
+    "show bgp ipv6 unicast neighbors {peer} received-routes",
+    "show bgp vpnv6 unicast vrf {vrf} neighbors {peer} received-routes",
+    "show bgp ipv4 unicast neighbors {peer}",
+    "show bgp ipv6 unicast neighbors {peer}",
+    "show bgp vpnv4 unicast vrf {vrf} neighbors {peer}",
+    "show bgp vpnv6 unicast vrf {vrf} neighbors {peer}",
   ],
   "arista-eos-cli": [
     "show bgp neighbors vrf all",
@@ -133,6 +145,10 @@ export const WITHOUT_EVIDENCE: Readonly<Record<string, readonly string[]>> = {
     "show ipv6 bgp peers {peer} routes vrf {vrf}",
     "show ip bgp neighbors {peer} advertised-routes vrf {vrf}",
     "show ipv6 bgp peers {peer} advertised-routes vrf {vrf}",
+    "show ip bgp neighbors {peer} received-routes vrf {vrf}",
+    "show ipv6 bgp peers {peer} received-routes vrf {vrf}",
+    "show ip bgp summary vrf {vrf}",
+    "show ipv6 bgp summary vrf {vrf}",
   ],
   frr: ["show ipv6 route vrf {vrf} {address}", "show bgp vrf {vrf} ipv6 unicast {prefix}"],
 };

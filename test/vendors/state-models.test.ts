@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
 import { PROTOCOL_CONFIGURATION } from "../../analysis/health/table-sources.ts";
+import { yangRouteSources } from "../../analysis/health/yang-prefixes.ts";
 import { yangTableSource } from "../../analysis/health/yang-tables.ts";
 import { standardProfile } from "../../plan/device/profile/standard-profile.ts";
 import { collectTables } from "../../plan/state/collect-tables.ts";
@@ -11,7 +12,7 @@ import { withLeafs } from "../../simulator/operational/state-tree.ts";
 import { RESOURCE_MODULES, compileSet } from "../support/resources/module-set.ts";
 import { OPENCONFIG_SETS } from "./openconfig-sets.ts";
 import { vendorDirectory, vendorPath } from "./recordings.ts";
-import { STATE_SAMPLES } from "./state-samples.ts";
+import { RIB_SAMPLE, STATE_SAMPLES } from "./state-samples.ts";
 
 const OPENCONFIG = "openconfig-(?:network-instance|interfaces|lldp|aft-summary|(?:bgp|ospf|policy)-types)";
 
@@ -80,4 +81,26 @@ test.for([
   expect.soft((await read([])).filter(([, each]) => Array.isArray(each))).toEqual([]);
   for (const table of ["bgp", "ospf", "isis"].filter((name) => !lacking.includes(name)))
     expect.soft(existingPaths(schema, PROTOCOL_CONFIGURATION[family][table]), table).not.toEqual([]);
+});
+
+/** Skips the test if the modules are not here. */
+async function ribSources(set, skip) {
+  const paths = set.paths.map(vendorPath);
+  if (vendorDirectory === "" || !paths.every((path) => existsSync(path))) skip();
+  const schema = await compileSet({ ...set, paths });
+  const reply = withLeafs({ schema, roots: new Map() }, [...STATE_SAMPLES.openconfig.leafs, ...RIB_SAMPLE]);
+  return yangRouteSources({ schema, profile: standardProfile("netconf") }, () => Promise.resolve(reply));
+}
+
+test("the published OpenConfig modules list the prefixes of a peer", { timeout: 120_000 }, async ({ skip }) => {
+  const { prefixes } = await ribSources(OPENCONFIG_SETS.public, skip);
+  const scope = { peer: "192.0.2.2", family: "ipv4" };
+  expect(await prefixes.received(scope)).toEqual(["198.51.100.0/28"]);
+  expect(await prefixes.sent(scope)).toEqual(["192.0.2.0/28"]);
+  expect(await prefixes.prePolicyCount(scope)).toBe(9);
+  expect(await prefixes.prePolicy(scope)).toEqual(["198.51.100.16/28"]);
+});
+
+test("EOS 4.33 deviates the RIBs of its peers away", { timeout: 120_000 }, async ({ skip }) => {
+  expect(await ribSources(OPENCONFIG_SETS.eos, skip)).toBeUndefined();
 });

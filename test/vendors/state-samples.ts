@@ -2,7 +2,7 @@
 import type { StateLeaf } from "../../simulator/operational/state-tree.ts";
 
 /** `a/b[x][y]/c = up`: the brackets hold the keys of a list. */
-function leafs(...lines: readonly string[]): readonly StateLeaf[] {
+export function leafs(...lines: readonly string[]): readonly StateLeaf[] {
   return lines.map((line) => {
     const [place = "", value = ""] = line.split(" = ");
     const keys = [...place.matchAll(/\[([^\]]*)\]/gu)].map(([, key = ""]) => key);
@@ -47,6 +47,20 @@ function openconfig(instance: string): StateSample {
     },
   };
 }
+
+const OC_BGP =
+  "openconfig-network-instance:network-instances/network-instance[default]/protocols/protocol[openconfig-policy-types:BGP][main]/bgp";
+const OC_FAMILY = "afi-safis/afi-safi[openconfig-bgp-types:IPV4_UNICAST]";
+const ribRoute = (rib: string, prefix: string): string =>
+  `${OC_BGP}/rib/${OC_FAMILY}/ipv4-unicast/neighbors/neighbor[192.0.2.2]/${rib}/routes/route[${prefix}][0]/state/prefix = ${prefix}`;
+
+/** One route in each RIB of the peer of the OpenConfig sample. */
+export const RIB_SAMPLE = leafs(
+  `${OC_BGP}/neighbors/neighbor[192.0.2.2]/${OC_FAMILY}/state/prefixes/received-pre-policy = 9`,
+  ribRoute("adj-rib-in-pre", "198.51.100.16/28"),
+  ribRoute("adj-rib-in-post", "198.51.100.0/28"),
+  ribRoute("adj-rib-out-post", "192.0.2.0/28"),
+);
 
 const XE_PEER = "Cisco-IOS-XE-bgp-oper:bgp-state-data/neighbors/neighbor[ipv4-unicast][default][192.0.2.2]";
 const XE_OSPF = "Cisco-IOS-XE-ospf-oper:ospf-oper-data";

@@ -34,18 +34,27 @@ export const cliTables = z
 
 const byFamily = { ipv4: command, ipv6: command };
 
-const listingRule = z.strictObject({
+const scopedCommands = z.strictObject({
   ...byFamily,
   inVrf: z.strictObject(byFamily).exactOptional().describe("The commands outside the default VRF, if they differ."),
-  ...outputRule,
 });
+export type ScopedCommands = z.output<typeof scopedCommands>;
+
+const listingRule = scopedCommands.extend(outputRule);
 export type ListingRule = z.output<typeof listingRule>;
+
+const countRule = scopedCommands.extend({ patterns: outputRule.patterns });
+export type CountRule = z.output<typeof countRule>;
 
 export const cliPrefixes = z.strictObject({
   routes: listingRule.describe("Prints the routing table of {vrf}."),
   route: listingRule.describe("Prints the route {prefix}, which is also given as {address} and {mask}."),
   received: listingRule.describe("Prints the prefixes accepted from {peer}."),
   sent: listingRule.describe("Prints the prefixes advertised to {peer}."),
+  prePolicy: listingRule
+    .extend({ count: countRule.describe("Prints their number.") })
+    .exactOptional()
+    .describe("Prints the prefixes received from {peer}, including those that the policy rejects."),
   protocols: z.record(z.string(), z.string()).exactOptional().describe("The protocol for each code of a route."),
 });
 export type PrefixRules = z.output<typeof cliPrefixes>;

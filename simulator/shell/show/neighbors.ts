@@ -9,6 +9,7 @@ import type { Call, ExecCommand } from "../exec-command.ts";
 interface Peer {
   readonly address: string;
   readonly vrf: string | undefined;
+  readonly as: string;
   /** `remote AS 64501, external link`. */
   readonly link: string;
 }
@@ -17,6 +18,8 @@ export const NEIGHBOR_COMMANDS: readonly ExecCommand[] = [
   [/^show ip bgp all neighbors$/u, withPeers(iosAllFamilies)],
   [/^show bgp (\w+) unicast(?: all)? neighbors$/u, withPeers(iosOneFamily)],
   [/^show bgp neighbors vrf all$/u, withPeers((peers) => peers.map(eosPeer).join("\n\n"))],
+  [/^show bgp (\w+) unicast(?: vrf (\S+))? neighbors ([\da-f]*[.:]\S*)$/iu, withPeers(iosOnePeer)],
+  [/^show (ip|ipv6) bgp summary vrf (\S+)$/u, withPeers(eosSummary)],
   [/^show bgp .*routes$/u, withPeers(() => "\nTotal number of prefixes 0 ")],
   [/^show ip(?:v6)? bgp .*routes vrf (\S+)$/u, withPeers(eosEmptyTable)],
   [/^show (?:ip ospf neighbor|isis neighbors)(?: vrf all)?$/u, () => ""],
@@ -61,16 +64,17 @@ function peersOf(router: Block): readonly Peer[] {
     const vrf = /\bvrf (\S+)$/u.exec(block.text)?.[1];
     for (const [address = ""] of captures(block, /^neighbor ([\d.]+|\S+:\S*) /u)) {
       const key = `${address} ${vrf ?? ""}`;
-      if (!peers.has(key)) peers.set(key, { address, vrf, link: linkOf(router, block, address) });
+      if (!peers.has(key)) peers.set(key, { address, vrf, ...linkOf(router, block, address) });
     }
   }
   return [...peers.values()];
 }
 
-function linkOf(router: Block, block: Block, address: string): string {
+function linkOf(router: Block, block: Block, address: string): Pick<Peer, "as" | "link"> {
   const group = valueOf(block, `neighbor ${address} peer-group`) ?? valueOf(block, `neighbor ${address} peer group`);
   const as = valueOf(block, `neighbor ${address} remote-as`) ?? valueOf(router, `neighbor ${group ?? ""} remote-as`);
-  return `remote AS ${as ?? "0"}, ${as === lastWord(router.text) ? "internal" : "external"} link`;
+  const type = as === lastWord(router.text) ? "internal" : "external";
+  return { as: as ?? "0", link: `remote AS ${as ?? "0"}, ${type} link` };
 }
 
 function ipVersion({ address }: Peer): string {
@@ -98,6 +102,12 @@ function iosOneFamily(peers: readonly Peer[], [family]: Groups): string {
     .join("\n\n");
 }
 
+function iosOnePeer(peers: readonly Peer[], groups: Groups): string {
+  const [, vrf, address] = groups;
+  const own = peers.filter((peer) => peer.address === address && peer.vrf === vrf);
+  return iosOneFamily(own, groups) || "% No such neighbor or address family";
+}
+
 function iosPeer({ address, vrf, link }: Peer): string {
   return `BGP neighbor is ${address},${vrf === undefined ? "" : `  vrf ${vrf},`}  ${link}
   BGP version 4, remote router ID 0.0.0.0
@@ -120,6 +130,16 @@ function eosPeer({ address, vrf = "default", link }: Peer): string {
                                    Sent      Rcvd
     IPv4 Unicast:                     0         0
     IPv6 Unicast:                     0         0`;
+}
+
+function eosSummary(peers: readonly Peer[], [protocol, name = ""]: Groups): string {
+  const version = protocol === "ip" ? "v4" : "v6";
+  const own = peers.filter((peer) => (peer.vrf ?? "default") === name && ipVersion(peer) === version);
+  return [
+    `BGP summary information for VRF ${name}`,
+    "  Neighbor V AS MsgRcvd MsgSent InQ OutQ Up/Down State PfxRcd PfxAcc",
+    ...own.map(({ address, as }) => `  ${address} 4 ${as} 0 0 0 0 00:00:00 Idle`),
+  ].join("\n");
 }
 
 function eosEmptyTable(_: readonly Peer[], [vrf = ""]: Groups): string {

@@ -172,6 +172,38 @@ Route status codes: s - suppressed, * - valid
   expect(await eos.received({ ...IPV6, peer: "fe80::2%Et1" })).toEqual(["fd00:1::/32"]);
 });
 
+test("IOS counts its saved copies with the accepted prefixes", async () => {
+  const accepted = "    Prefixes Current:               9          2 (Consumes 272 bytes)\n";
+  const saved = "    Saved (soft-reconfig):        n/a          5 (Consumes 680 bytes)\n";
+  const ios = await device(IOS, accepted + saved);
+  expect(await ios.prePolicyCount({ ...PEER, vrf: "red" })).toBe(7);
+  expect(ios.commands).toEqual(["show bgp vpnv4 unicast vrf red neighbors 192.0.2.2"]);
+  expect(await (await device(IOS, accepted)).prePolicyCount(PEER)).toBe(2);
+});
+
+test("EOS counts the received prefixes of one peer in its summary", async () => {
+  const eos = await device(
+    EOS,
+    `  Description   Neighbor    V AS      MsgRcvd   MsgSent  InQ OutQ  Up/Down State   PfxRcd PfxAcc
+  transit 4     192.0.2.22  4 64502    801234        21    0    0    5d03h Estab   950000 1
+  customer      192.0.2.2   4 64501        21        21    0    0 00:11:43 Estab   7      3
+`,
+  );
+  expect(await eos.prePolicyCount(PEER)).toBe(7);
+  expect(await eos.prePolicyCount({ ...PEER, peer: "192.0.2.22" })).toBe(950_000);
+  await expect(eos.prePolicyCount({ ...PEER, peer: "192.0.2.3" })).rejects.toThrow("no count for 192.0.2.3");
+});
+
+test("EOS lists a rejected prefix without a status", async () => {
+  const eos = await device(EOS, "          198.51.100.0/24        192.0.2.2             -       -       64501 i\n");
+  expect(await eos.prePolicy(PEER)).toEqual(["198.51.100.0/24"]);
+});
+
+test.for([IOS, FRR])("%s lists nothing before the policy without soft reconfiguration", async (profile) => {
+  const source = await device(profile, "% Inbound soft reconfiguration not enabled on 192.0.2.2\n");
+  expect(await source.prePolicy(PEER)).toEqual([]);
+});
+
 test("FRR has no path through a rejected, backup or unplugged next hop", async () => {
   const output = `S>r 198.51.100.0/25 [1/0] via 192.0.2.2, eth0, weight 1, 00:00:09
   r                       via 192.0.2.6, eth1, weight 1, 00:00:09
@@ -189,6 +221,7 @@ test.for([IOS, EOS, FRR])("unknown output or a refusal of %s is never an empty l
   ]) {
     const source = await device(profile, output);
     const lists = [source.routes(IPV4), source.route(IPV4, "10.0.0.0/8"), source.received(PEER), source.sent(PEER)];
+    lists.push(source.prePolicy(PEER), source.prePolicyCount(PEER));
     await Promise.all(lists.map((list) => expect(list).rejects.toThrow(problem)));
   }
 });

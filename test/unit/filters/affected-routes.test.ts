@@ -25,7 +25,7 @@ function change(fates, sessions = [OUT]) {
 
 /** All its peers have the same routes. An Error in place of a list or a table is a failed read. */
 function router({ sent = [A, B], received = [], known = [A, B, C], size = 2, state = "established", ...more } = {}) {
-  const { vrf, isInternal, bgp } = more;
+  const { vrf, isInternal, bgp, prePolicy = [], kept = prePolicy.length } = more;
   const requests = [];
   const reply = async (request, value) => {
     requests.push(request);
@@ -45,8 +45,11 @@ function router({ sent = [A, B], received = [], known = [A, B, C], size = 2, sta
     prefixes: {
       sent: () => reply("list sent", sent),
       received: () => reply("list received", received),
-      known: () => reply("list routes", known),
+      prePolicy: () => reply("list pre-policy", prePolicy),
+      prePolicyCount: () => reply("count pre-policy", kept),
+      ...(!more.isOnlyCounted && { known: () => reply("list routes", known) }),
     },
+    isLate: () => more.isLate === true,
     describe: ({ message }) => message,
   };
 }
@@ -76,6 +79,16 @@ describe("the notes", () => {
     ]);
   });
 
+  test.for([
+    [["permitted"], [`${C} is rejected from ${ISP} today, and will be accepted`]],
+    [["permitted", "same"], [`${C} is rejected from ${ISP} today, and may be accepted`]],
+    [["unknown"], [`${C} is rejected from ${ISP} today, and may be accepted`]],
+    [["same"], []],
+  ])("name a rejected route with the fates %j", async ([fates, texts]) => {
+    const opening = change({ "10.0.0.0/8": ["permitted"], [C]: fates }, [IN]);
+    expect(await notes(opening, router({ received: [A], prePolicy: [A, C] }))).toEqual(texts);
+  });
+
   test("are not certain of a default route, which may be originated", async () => {
     const [text] = await notes(change({ "0.0.0.0/0": ["denied"] }), router({ sent: ["0.0.0.0/0"] }));
     expect(text).toContain("may lose it");
@@ -100,6 +113,7 @@ describe("the listing", () => {
     ["refused sessions", { bgp: new Error("refused") }, "refused"],
     ["hidden sessions", { bgp: [] }, "the device reports no such session"],
     ["a full table", { size: MOST_LISTED + 1 }, "they exceed the limits of a listing"],
+    ["a slow device", { isLate: true }, "the earlier lists took too long"],
   ])("takes %s for unknown", async ([, fields, problem]) => {
     expect(await notes(change({ [A]: ["denied"] }), router(fields))).toEqual([
       `could not list the ipv4 routes that are sent to ${ISP}, so any of them may be affected (${problem})`,
@@ -118,6 +132,26 @@ describe("the listing", () => {
       expect.stringContaining(`could not list the ipv4 routes that may now be sent to ${ISP}`),
     ]);
     expect(reader.requests).not.toContain("list routes");
+  });
+
+  test.for([
+    ["keeps no rejected routes", 0, []],
+    ["rejects none", 1, []],
+    ["keeps a full table", 950_000, ["they exceed the limits of a listing"]],
+    ["refuses the count", new Error("refused"), ["refused"]],
+  ])("does not ask for the rejected routes of a device that %s", async ([, kept, problems]) => {
+    const reader = router({ received: [A], kept });
+    const unlisted = `could not list the ipv4 routes that may now be accepted from ${ISP}, so any of them may be affected`;
+    expect(await notes(change({ [C]: ["permitted"] }, [IN]), reader)).toEqual(
+      problems.map((problem) => `${unlisted} (${problem})`),
+    );
+    expect(reader.requests).not.toContain("list pre-policy");
+  });
+
+  test("is quiet about a routing table that the platform cannot list", async () => {
+    const reader = router({ isOnlyCounted: true });
+    expect(await notes(change({ [C]: ["permitted"] }), reader)).toEqual([]);
+    expect(reader.requests).not.toContain("routes");
   });
 
   test.for([
@@ -141,6 +175,7 @@ describe("the warning about a state check", () => {
     [{}, `will fail. ${ALLOW} ${A}@default`],
     [{ vrf: "red", except: [`${A}@default`] }, `will fail. ${ALLOW} ${A}@red`],
     [{ fates: ["denied", "same"] }, `may fail. ${ALLOW} ${A}@default`],
+    [{ isOnlyCounted: true }, `may fail. ${ALLOW} ${A}@default`],
     [{ session: IN, received: [A] }, `may fail. ${ALLOW} ${A}@default`],
   ])("names the exception with %j", async ([fields, text]) => {
     expect(await warning(fields)).toBe(`e1: the state check ${text}`);

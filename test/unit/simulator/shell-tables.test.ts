@@ -92,4 +92,13 @@ describe.for([
       expect([await prefixes.received(scope), await prefixes.sent({ ...scope, ...IPV4 })]).toEqual([[], []]);
     }
   });
+
+  test.for([
+    { ...IPV4, peer: "192.0.2.2" },
+    { ...RED, peer: "192.0.2.10" },
+  ])("counts and lists the prefixes before the policy of $peer", async (scope) => {
+    const { prefixes } = await sources();
+    expect(await prefixes.prePolicyCount(scope)).toBe(0);
+    expect(await prefixes.prePolicy(scope)).toEqual([]);
+  });
 });
