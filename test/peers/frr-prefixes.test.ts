@@ -59,10 +59,12 @@ address-family ipv6 unicast
 neighbor ${UNNUMBERED} activate
 neighbor ${LINK6}:2 activate
 neighbor ${LINK6}:2 route-map ALL in
+neighbor ${UNNUMBERED} soft-reconfiguration inbound
 neighbor ${LINK6}:2 route-map ALL out
 ${bgp("64501 vrf red", 9)}
 ${neighbor("192.0.2.10", 64501)}
 address-family ipv4 unicast
+neighbor 192.0.2.10 soft-reconfiguration inbound
 network 203.0.113.128/25`;
 
 const LEARNED = ["198.51.100.0/26", "198.51.100.64/26", "198.51.100.128/26"];
@@ -178,6 +180,13 @@ describe.skipIf(lacksRouters).for(FRR_RELEASES)("FRR %s", { timeout: 120_000 }, 
     expect(await both(IPV6, `${LINK6}:2`)).toEqual([[LONG_PREFIX], [LONG_PREFIX]]);
     expect(await both(IPV6, UNNUMBERED)).toEqual([[], []]);
     expect(await both(RED, "192.0.2.10")).toEqual([LEARNED, ["203.0.113.128/25"]]);
+  });
+
+  test("only a peer with soft reconfiguration has prefixes before the policy", async () => {
+    const kept = async (scope) => [await source.prePolicyCount(scope), await source.prePolicy(scope)];
+    expect(await kept({ ...IPV4, peer: "192.0.2.2" })).toEqual([0, []]);
+    await expect.poll(() => kept({ ...IPV6, peer: UNNUMBERED }), { timeout: 90_000 }).toEqual([1, [LONG_PREFIX]]);
+    expect(await kept({ ...RED, peer: "192.0.2.10" })).toEqual([3, LEARNED]);
   });
 
   test("an unknown peer or VRF is no empty list", async () => {
