@@ -5,6 +5,7 @@ import { afterAll, afterEach, vi } from "vitest";
 import { takeCpuSeconds } from "./file-costs.ts";
 import { watchDatabase } from "./foreign-hang.ts";
 import { testSeed } from "./seed.ts";
+import { shiftClock } from "./shifted-clock.ts";
 
 fc.configureGlobal({ seed: testSeed() });
 
@@ -22,6 +23,8 @@ afterAll(({}, file) => {
   module.flushCompileCache();
   Object.assign(file.meta, { cpuSeconds: takeCpuSeconds() });
   vi.unstubAllEnvs().restoreAllMocks();
+  // The next file runs in this process too, also after a hook that did not end.
+  shiftClock(0);
   stopWatching();
   reportHangs();
 });
