@@ -16,6 +16,7 @@ import {
   ruleForAll,
   unknownRules,
 } from "../../plan/filters/packets/packet-rules.ts";
+import { onSides } from "../../plan/filters/sides.ts";
 import { type ConfigChange, SIDES, type Side } from "../../resources/effects/config-change.ts";
 import { type AclEntry, type AclSpec, neighborPlace, portRange, protocolNumber } from "../../resources/kinds/acl.ts";
 import type { PrefixListSpec } from "../../resources/kinds/policy.ts";
@@ -76,15 +77,15 @@ function attachedPlaces(
   acls: readonly FilterObject[],
   doubt: string | undefined,
 ): readonly Place[] {
-  const [old, next] = SIDES.map((side) =>
+  const { before, after } = onSides((side) =>
     Map.groupBy(
       acls.flatMap((acl) => attachmentsOf(acl, side)),
       ({ version, label }) => `${version} ${label}`,
     ),
   );
-  return [...new Set([...(old?.keys() ?? []), ...(next?.keys() ?? [])])].flatMap((key): readonly Place[] => {
-    const had = old?.get(key) ?? [];
-    const has = next?.get(key) ?? [];
+  return [...new Set([...before.keys(), ...after.keys()])].flatMap((key): readonly Place[] => {
+    const had = before.get(key) ?? [];
+    const has = after.get(key) ?? [];
     const [first] = [...has, ...had];
     if (first === undefined || (has.length === 0 && isOnlyOn("before", change, first.port))) return [];
     const paths = [...had, ...has].map(({ path }) => path).filter((path) => change.changesAt(path));

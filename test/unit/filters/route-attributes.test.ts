@@ -18,10 +18,7 @@ describe.each(["frr", "cisco-ios-cli", "arista-eos-cli"])("%s", (profile) => {
       entry("permit", 10, "match tag 5"),
       entry("permit", 10, "match tag 6"),
     );
-    expect(findings).toEqual([
-      "now permits any IPv4 route with tag 6",
-      "no longer permits any IPv4 route with tag 5",
-    ]);
+    expect(findings).toEqual(["now permits any IPv4 route with tag 6", "no longer permits any IPv4 route with tag 5"]);
     expect(findingTexts(change)[0]).toContain("for example 192.0.2.0/24 (tag 6)");
     expect(change.fateOf({ prefix: "10.0.0.0/8", tag: "7" })).toBe("same");
   });
