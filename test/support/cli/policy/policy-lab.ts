@@ -83,9 +83,13 @@ export class PolicyLab {
   }
 
   async configure(commands) {
-    for (const command of ["configure", ...commands, "end"]) {
-      const { output } = await this.#vtysh.send(command);
-      if (output.includes("%")) throw new Error(`${command}: ${output}`);
+    try {
+      for (const command of ["configure", ...commands]) {
+        const { output } = await this.#vtysh.send(command);
+        if (output.includes("%")) throw new Error(`${command}: ${output}`);
+      }
+    } finally {
+      await this.#vtysh.send("end");
     }
   }
 
@@ -147,11 +151,11 @@ export class PolicyLab {
   }
 }
 
-/** FRR 8.4 lists a heading before the paths of a prefix. */
+/** FRR 8.4 lists a heading before the paths of a prefix. A newly rejected path is listed until the next selection. */
 function acceptedFrom(address, table) {
   return Object.entries(table).flatMap(([prefix, entry]) =>
     (entry.paths ?? entry)
-      .filter((path) => path.peer?.peerId === address)
+      .filter((path) => path.peer?.peerId === address && path.removed !== true)
       .map(({ aspath, community, metric, locPrf }) => [
         prefix,
         { asPath: aspath.string, communities: community?.string, metric, preference: locPrf },
