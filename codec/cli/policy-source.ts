@@ -24,6 +24,8 @@ export interface FilterSource {
   readonly refresh?: readonly ("in" | "out")[];
   /** The line that makes an entry of a map depend on the filter `$name`. */
   readonly asClause?: string;
+  /** The command that deletes the map `$name`, if it would outlive its last entry. */
+  readonly removal?: string;
   /** The lines inside an entry. */
   readonly clauses?: Readonly<Partial<Record<ClauseRole, string>>>;
 }

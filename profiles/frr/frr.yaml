@@ -297,6 +297,7 @@ dialect:
         # FRR waits for `bgp route-map delay-timer`, which can outlast a health check.
         refresh: [in, out]
         asClause: call $name
+        removal: no route-map $name
         entry: '^route-map (?<name>\S+) (?<action>permit|deny) (?<seq>\d+)'
         clauses:
           match: '^match '

@@ -8,6 +8,7 @@ import { type LineEdit, editOf, isDeletableGroup } from "../line-edits.ts";
 import { isListEntry, writeList } from "../lists/write-list.ts";
 import { type PlacedLine, blocksAround, isSameLine, pathOf, quotedLine } from "../placed-lines.ts";
 import { withLongerLines } from "./longer-lines.ts";
+import { awaitsUnbinding, mapRemovalStep } from "./map-removal.ts";
 import { withPrecautions } from "./precautions.ts";
 import type { Obstacle, Script, Tolerance } from "./script.ts";
 import type { Sent } from "./session.ts";
@@ -25,7 +26,7 @@ export function makeEdit(script: Script, edit: LineEdit, tolerance: Tolerance = 
   if (isListEntry(edit)) return lacksBlock(script.state, edit) ? { kind: "waits" } : writeList(script, edit, tolerance);
   const problem = edit.problem ?? editProblem(script.task.dialect, edit, script.task.writesSetup);
   if (problem !== undefined) return { kind: "impossible", reason: problem };
-  if (lacksBlock(script.state, edit)) return { kind: "waits" };
+  if (lacksBlock(script.state, edit) || awaitsUnbinding(script, edit)) return { kind: "waits" };
   const start = script.commands.length;
   const send = (): Obstacle | undefined => script.add(withPrecautions(script, edit, stepOf(script, edit)), tolerance);
   const sendOrReplace = (): Obstacle | undefined => {
@@ -64,7 +65,7 @@ function lacksBlock(state: CliState, edit: LineEdit): boolean {
 function stepOf(script: Script, edit: LineEdit): Step {
   const { state, task } = script;
   if (edit.action === "set") return settingStep(task.dialect, state, edit);
-  const step = withLongerLines(script, edit, removalStep(state, edit));
+  const step = mapRemovalStep(script, edit) ?? withLongerLines(script, edit, removalStep(state, edit));
   const group = hasAnyRule(edit.pattern, "owns") ? lineAt(state, edit.path.slice(0, -1)) : undefined;
   if (group === undefined || !isDeletableGroup(group.pattern)) return step;
   const sent = script.preview(step);

@@ -18,7 +18,7 @@ export interface LineMeaning {
   /** The result for a route that no entry matches after this `continue`. */
   afterLastEntry(line: PolicyLine): Diagram;
   /** The result of a `call` of a map that is not defined. */
-  missingCall(map: FilterName): Diagram;
+  missingCall(map: FilterName, filters: Filters): Diagram;
   /** The result of a filter without entries. */
   withoutEntries(filter: FilterName, isDefined: boolean): Diagram;
 }
@@ -96,6 +96,11 @@ export class Filters {
     return this.#users.at(id);
   }
 
+  /** Whether a line other than a `call` names it. */
+  isBound(id: string): boolean {
+    return this.usersOf(id).some(({ part }) => part?.role !== "call");
+  }
+
   /** These filters and those that use them, directly or not. */
   withDependents(ids: readonly string[]): ReadonlySet<string> {
     const all = new Set(ids);
@@ -165,7 +170,7 @@ export class Filters {
 
   #called(map: FilterName): Diagram {
     const diagram = this.diagramOf(map);
-    return this.has(map.id) ? diagram : this.#meaning.missingCall(map);
+    return this.has(map.id) ? diagram : this.#meaning.missingCall(map, this);
   }
 
   #continued({ table, entries }: Filter, line: PolicyLine): Diagram {

@@ -42,7 +42,7 @@ export class PolicyJudge {
     isExact: boolean,
   ) {
     this.#diagrams = new Diagrams(isExact);
-    const meaning = new TextMeaning(this.#diagrams);
+    const meaning = new TextMeaning(this.#diagrams, keptFilters(old, goal));
     this.old = new RoutingPolicy(peers, new Filters(this.#diagrams, meaning), old);
     this.now = new RoutingPolicy(peers, new Filters(this.#diagrams, meaning), old);
     this.goal = new RoutingPolicy(peers, new Filters(this.#diagrams, meaning), goal);
@@ -156,6 +156,14 @@ export class PolicyJudge {
   #unsettle(channel: Channel): void {
     if (channel.direction !== undefined) this.#unsettled[channel.direction].add(this.#classOf.get(channel) ?? "");
   }
+}
+
+/** The old filters that are not deleted as a whole, because the goal defines or binds them. */
+function keptFilters(old: readonly PolicyLine[], goal: readonly PolicyLine[]): ReadonlySet<string> {
+  const definedIn = (lines: readonly PolicyLine[]): readonly string[] =>
+    lines.flatMap((line) => ownFilterId(line) ?? []);
+  const bound = goal.flatMap(({ part, uses }) => (part?.role === "call" ? [] : uses.map(({ id }) => id)));
+  return new Set(definedIn(old)).intersection(new Set([...definedIn(goal), ...bound]));
 }
 
 function gateKey(gate: Gate | undefined): string {

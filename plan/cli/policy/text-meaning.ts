@@ -9,9 +9,12 @@ export class TextMeaning implements LineMeaning {
   readonly #diagrams: Diagrams;
   /** For all configurations. */
   readonly #rules = new Map<string, Diagram>();
+  readonly #keptFilters: ReadonlySet<string>;
 
-  constructor(diagrams: Diagrams) {
+  /** `keptFilters` has the ids of the old filters that the change does not delete as a whole. */
+  constructor(diagrams: Diagrams, keptFilters: ReadonlySet<string>) {
     this.#diagrams = diagrams;
+    this.#keptFilters = keptFilters;
   }
 
   rule({ filter: { source }, value }: FilterPart): Diagram {
@@ -44,9 +47,9 @@ export class TextMeaning implements LineMeaning {
     return this.#diagrams.condition("passes after the last entry");
   }
 
-  /** It is skipped. */
-  missingCall(): Diagram {
-    return PASS;
+  /** It is skipped. But a kept map still exists without entries, and denies. */
+  missingCall({ id }: FilterName): Diagram {
+    return this.#keptFilters.has(id) ? BLOCK : PASS;
   }
 
   withoutEntries({ source }: FilterName, isDefined: boolean): Diagram {

@@ -28,6 +28,7 @@ const filter = z.strictObject({
     .exactOptional()
     .describe("Directions in which an edit needs a soft refresh."),
   asClause: command.exactOptional().describe("Makes an entry of a map depend on the filter $name."),
+  removal: command.exactOptional().describe("Deletes the map $name, if it would outlive its last entry."),
   clauses: z.partialRecord(z.enum(CLAUSE_ROLES), lines()).exactOptional().describe("The lines inside an entry."),
 });
 
