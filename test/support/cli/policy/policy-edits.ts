@@ -36,7 +36,7 @@ const RANGES = [
   ...["any", "0.0.0.0/0", "0.0.0.0/0 le 24", "10.0.0.0/8 le 32", "10.0.0.0/8 ge 24 le 24", "10.0.0.0/15 le 25"],
   ...["10.1.0.0/16", "10.1.0.0/16 le 24", "10.1.0.0/17 ge 24", "10.2.0.0/15 ge 17 le 23", "10.2.0.0/16 ge 25"],
 ];
-/** FRR drops a rule if the list has the same one with `exact-match`. */
+/** Tenure refuses a rule that follows the same one with `exact-match`, so no network has both forms. */
 const NETWORK_RULES = ["any", "10.0.0.0/8", "10.0.0.0/15", "10.1.0.0/16", "10.2.0.0/16 exact-match", "10.2.0.0/24"];
 /** The rules of each kind of list, and the names of its lists. */
 const LISTS = {
