@@ -28,6 +28,7 @@ export interface MeaningContext {
   readonly missingPolicy: string | undefined;
   /** The lines of a block that seems to define this filter, in a form that the profile does not know. */
   readonly unreadLines: (filter: FilterName) => readonly string[];
+  readonly existedBefore: (filter: FilterName) => boolean;
   /** The diagrams of rules, which both sides of a change share. */
   readonly rules: Map<string, Diagram>;
 }
@@ -116,9 +117,11 @@ export class PlatformMeaning implements LineMeaning {
       : conditions.unmodelled(`${text}, for routes that no later entry matches`, "continue");
   }
 
-  /** FRR skips it. But a map that has lost its last entry still exists and denies, although no line shows it. */
-  missingCall({ id }: FilterName): Diagram {
-    return this.#context.conditions.unmodelled(`the call of ${id}, which has no entries`);
+  /** FRR skips it. But unless Tenure now deletes it as a whole, the map may exist without entries, unprinted, and deny. */
+  missingCall(map: FilterName, filters: Filters): Diagram {
+    const { conditions, existedBefore } = this.#context;
+    const isDeleted = existedBefore(map) && !filters.isBound(map.id);
+    return isDeleted ? PASS : conditions.unmodelled(`the call of ${map.id}, which has no entries`);
   }
 
   withoutEntries(filter: FilterName, isDefined: boolean): Diagram {

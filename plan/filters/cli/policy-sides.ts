@@ -65,6 +65,7 @@ export class PolicySides {
         rules,
         missingPolicy: platform === "eos" ? missingPolicyLine(change, side) : undefined,
         unreadLines: unreadDefinitions(change, side, reader),
+        existedBefore: ({ id }) => this.policies.before.filters.has(id),
         purposeOf: (list) => this.purposeOf(list),
         selectsPackets: (map) => this.selectsPackets(map),
         packetRules: (name) =>

@@ -78,6 +78,13 @@ test("a profile without a refresh command says that one is needed", () => {
   ]);
 });
 
+test("the call of a deleted map has a known effect, unless the map stays bound", () => {
+  const withoutInner = (text) => text.replace(/^route-map INNER .*\n.*\n/mu, "");
+  const unbound = CONFIG.replace("static route-map INNER", "static");
+  expect(warnings(unbound, withoutInner(unbound)).join()).toContain("now advertises");
+  expect(warnings(CONFIG, withoutInner(CONFIG)).join()).toContain("the call of route-map INNER, which has no entries");
+});
+
 test("a reference to a missing map is reported only when it is new", () => {
   const opened = expect.stringContaining("now advertises any IPv4 route other than 10.1.0.0/16");
   const typo = CONFIG.replace("call INNER", "call TYPO");
