@@ -20,7 +20,8 @@ export class TextMeaning implements LineMeaning {
   rule({ filter: { source }, value }: FilterPart): Diagram {
     if (value === undefined || source.any?.includes(value) === true) return PASS;
     const text = `${source.kind} ${value}`;
-    const isPrefix = source.prefixes === true && this.#diagrams.isExact;
+    // Platforms disagree about `ge 0`.
+    const isPrefix = source.prefixes === true && this.#diagrams.isExact && !value.endsWith(" ge 0");
     return getOrCreate(
       this.#rules,
       text,

@@ -135,7 +135,9 @@ export class PlatformMeaning implements LineMeaning {
 
   #listRule({ source }: FilterName, rule: string, isExpanded: boolean): Diagram | undefined {
     const { conditions, platform } = this.#context;
-    if (source.prefixes === true) return prefixRule(conditions.diagrams, rule);
+    // FRR takes `ge 0` for no bound, so `0.0.0.0/0 ge 0` is only the default route.
+    if (source.prefixes === true)
+      return prefixRule(conditions.diagrams, platform === "frr" ? rule.replace(/ ge 0$/u, "") : rule);
     if (platform === "other") return undefined;
     if (source.kind.startsWith("as-path")) return rules.asPathRule(conditions, platform, rule);
     if (source.kind.startsWith("community"))

@@ -46,6 +46,14 @@ router bgp 64500
     expect(routing(...withdrawal)).toEqual([[`route-map OUT, ${peers("out")}`, "no longer advertises 192.0.2.0/28"]]);
   });
 
+  test("ge 0 is no bound, so it adds only the default route", () => {
+    const [, finding] = filter(
+      "ip prefix-list OURS",
+      "ip prefix-list OURS seq 2 permit 0.0.0.0/0 ge 0\nip prefix-list OURS",
+    );
+    expect(finding).toBe("now permits 0.0.0.0/0");
+  });
+
   test("a shorter list in a deny entry opens the peer's filter", () => {
     const {
       filters,
