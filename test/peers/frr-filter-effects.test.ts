@@ -8,7 +8,7 @@ import { cliModel } from "../support/cli/dialects.ts";
 import { FRR_RELEASES } from "../support/cli/frr-releases.ts";
 import { lacksRouters } from "../support/cli/lab.ts";
 import { fixedRoutes, policyEdit } from "../support/cli/policy/policy-edits.ts";
-import { ASN, PEERS, PolicyLab } from "../support/cli/policy/policy-lab.ts";
+import { ASN, PEERS, PolicyLab, SINGLE } from "../support/cli/policy/policy-lab.ts";
 import { valueOf } from "../support/results.ts";
 import { runCount, testSeed } from "../support/seed.ts";
 
@@ -35,6 +35,9 @@ function inRounds(routes) {
   return rounds;
 }
 
+/** These edits test that such a line gives no wrong answer. */
+const editsUnmodelledLine = ({ kind }) => kind.endsWith("matches exactly");
+
 function observedFate(before, after) {
   if (isDeepStrictEqual(before, after)) return "same";
   if (before === undefined) return "permitted";
@@ -43,7 +46,17 @@ function observedFate(before, after) {
 
 describe.skipIf(lacksRouters).for(FRR_RELEASES)("FRR %s", (release) => {
   const lab = new PolicyLab();
-  const tally = { edits: 0, visible: 0, unknownEdits: 0, routes: 0, unknown: 0, unseen: 0, examples: 0, unsent: 0 };
+  const tally = {
+    edits: 0,
+    visible: 0,
+    unknownEdits: 0,
+    unmodelledEdits: 0,
+    routes: 0,
+    unknown: 0,
+    unseen: 0,
+    examples: 0,
+    unsent: 0,
+  };
   const reasons = new Set();
   let frr, factory;
 
@@ -128,11 +141,42 @@ describe.skipIf(lacksRouters).for(FRR_RELEASES)("FRR %s", (release) => {
     const unknown = outcomes.filter(({ predicted }) => predicted === "unknown");
     tally.edits += 1;
     tally.visible += Number(outcomes.some(({ observed }) => observed !== "same"));
-    tally.unknownEdits += Number(outcomes.some(({ verdict }) => verdict === "unknown"));
+    const isUnknown = outcomes.some(({ verdict }) => verdict === "unknown");
+    tally[editsUnmodelledLine(edit) ? "unmodelledEdits" : "unknownEdits"] += Number(isUnknown);
     tally.routes += outcomes.length;
     tally.unknown += unknown.length;
     tally.unseen += outcomes.filter(isUnseen).length;
     expect(outcomes.filter(isWrong).slice(0, 3), `${edit.before}\n! becomes\n${edit.after}\n`).toEqual([]);
+  });
+
+  /** `before` and `after` define the inbound map M of one peer. */
+  async function inboundOutcomes(before, after) {
+    const binding = `router bgp ${ASN}\n address-family ipv4 unicast\n  neighbor ${SINGLE} route-map M in`;
+    const outcomes = await outcomesOf({
+      family: "ipv4",
+      before: `${before}\n${binding}`,
+      after: `${after}\n${binding}`,
+    });
+    expect(outcomes.filter(isWrong).slice(0, 3)).toEqual([]);
+    return outcomes.filter(({ peer, direction }) => peer === SINGLE && direction === "in");
+  }
+
+  test("the call of a deleted map is skipped", async () => {
+    const caller = "route-map M permit 10\n call SUB";
+    const outcomes = await inboundOutcomes(`${caller}\nroute-map SUB deny 10`, caller);
+    const fates = outcomes.flatMap(({ predicted, observed }) => [predicted, observed]);
+    expect(new Set(fates)).toEqual(new Set(["permitted"]));
+  });
+
+  test.for([
+    ["0.0.0.0/0 le 32", "0.0.0.0/0 ge 0", "0.0.0.0/0"],
+    ["any", "10.0.0.0/8", "10.0.0.0/8"],
+  ])("a rule that changes from %s to %s permits only %s", async ([old, rule, prefix]) => {
+    const map = "route-map M permit 10\n match ip address prefix-list P";
+    const withRule = (text) => `ip prefix-list P seq 5 permit ${text}\n${map}`;
+    const outcomes = await inboundOutcomes(withRule(old), withRule(rule));
+    const kept = outcomes.filter(({ observed }) => observed === "same").map(({ route }) => route.prefix);
+    expect(new Set(kept)).toEqual(new Set([prefix]));
   });
 
   test("many edits have an effect, and few predictions are unknown or cannot be observed", async ({ annotate }) => {

@@ -16,6 +16,7 @@ const L3VPN = `${TENANT}
   rt vpn both 64500:1
   export vpn
   import vpn`;
+const GROUP = "router bgp 64500\n neighbor UP peer-group\n neighbor UP remote-as 1\n neighbor 192.0.2.9 peer-group UP";
 const DRAINED = "router ospf\n max-metric router-lsa administrative\n network 10.0.0.0/8 area 0";
 
 describe.skipIf(lacksRouters).each(FRR_RELEASES)("FRR %s", (release) => {
@@ -50,6 +51,22 @@ describe.skipIf(lacksRouters).each(FRR_RELEASES)("FRR %s", (release) => {
     expect(await router.vtysh("show bgp vrf blue vni")).toContain("RD: 64500:7");
   });
 
+  test("a rule is not dropped for the twin that it replaces", async () => {
+    await converge(
+      "access-list A seq 20 permit 10.0.0.0/8 exact-match\naccess-list A seq 30 permit ip host 10.0.0.1 any",
+    );
+    await converge("access-list A seq 5 permit 10.0.0.0/8\naccess-list A seq 10 permit 10.0.0.1");
+    expect(await running()).toContain("access-list A seq 5 permit 10.0.0.0/8\n");
+  });
+
+  test("a member's prefix list replaces the distribute list that it inherits", async () => {
+    const lists = "ip prefix-list P seq 5 permit 10.0.0.0/8\naccess-list A seq 5 permit 10.1.0.0/16";
+    const bound = (line) => `${lists}\n${GROUP}\n address-family ipv4 unicast\n  neighbor ${line} in`;
+    await converge(bound("UP distribute-list A"));
+    await converge(bound("192.0.2.9 prefix-list P"));
+    expect(await running()).not.toContain("distribute-list");
+  });
+
   test("bgpd survives the removal of a new L3VPN", async () => {
     for (const text of [L3VPN, "", L3VPN, ""]) await converge(text);
     expect(await router.vtysh("show daemons")).toContain("bgpd");
@@ -62,11 +79,9 @@ describe.skipIf(lacksRouters).each(FRR_RELEASES)("FRR %s", (release) => {
   });
 
   test.runIf(release === "10")("a member's line that its group's history hides is negated", async () => {
-    const group =
-      "router bgp 64500\n neighbor UP peer-group\n neighbor UP remote-as 1\n neighbor 192.0.2.9 peer-group UP";
-    const setOn = (peer) => `${group}\n address-family ipv4 unicast\n  neighbor ${peer} addpath-tx-best-selected 2`;
+    const setOn = (peer) => `${GROUP}\n address-family ipv4 unicast\n  neighbor ${peer} addpath-tx-best-selected 2`;
     await converge(setOn("UP"));
-    await converge(group);
+    await converge(GROUP);
     await expect(converge(setOn("192.0.2.9"))).rejects.toThrow("set it on the group");
   });
 

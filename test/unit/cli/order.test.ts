@@ -25,6 +25,7 @@ const OURS = list("P", "5 permit 10.0.0.0/8");
 const filtered = (...rules) => config(list("P", ...rules), bgp([OPEN, AS], `${PEER} prefix-list P out`));
 const mapped = (...blocks) => config(...blocks, bgp([OPEN, AS], `${PEER} route-map M out`));
 const TAGGED = entry("permit 10", "match tag 1");
+const CALLER = entry("permit 10", "call SUB");
 const BY_LIST = [
   entry("permit 10", "match ip address prefix-list A"),
   entry("permit 20", "match ip address prefix-list B"),
@@ -93,7 +94,7 @@ test.for([
     mapped(entry("deny 5", "match metric 2"), TAGGED),
     `route-map M-tenure-tmp permit 10; match tag 1; router bgp 1; ${IPV4};
      ${PEER} route-map M-tenure-tmp out; route-map M deny 5; match metric 2; router bgp 1; ${IPV4};
-     ${PEER} route-map M out; no route-map M-tenure-tmp permit 10`,
+     ${PEER} route-map M out; no route-map M-tenure-tmp`,
   ],
   [
     "a map that nothing uses is edited in place",
@@ -141,7 +142,7 @@ test.for([
     ),
     `route-map guard-tenure-tmp permit 10; call A; match ip address prefix-list A; router bgp 1; ${IPV4};
      ${PEER} route-map guard-tenure-tmp out; ${PEER} prefix-list B out; ${PEER} route-map B out;
-     no route-map guard-tenure-tmp permit 10`,
+     no route-map guard-tenure-tmp`,
   ],
   [
     "a strict peer gets its first list and map behind a map that denies",
@@ -149,7 +150,7 @@ test.for([
       config(list("A", "5 permit 10.0.0.0/8"), TAGGED, bgp([AS], ...bindings)),
     ),
     `route-map guard-tenure-tmp deny 10; router bgp 1; ${IPV4}; ${PEER} route-map guard-tenure-tmp out;
-     ${PEER} prefix-list A out; ${PEER} route-map M out; no route-map guard-tenure-tmp deny 10`,
+     ${PEER} prefix-list A out; ${PEER} route-map M out; no route-map guard-tenure-tmp`,
   ],
   [
     "a map moves from a group to its member",
@@ -158,7 +159,7 @@ test.for([
     ),
     `route-map M-tenure-tmp permit 10; match tag 1; router bgp 1; ${IPV4};
      neighbor G route-map M-tenure-tmp out; ${PEER} route-map M out;
-     no neighbor G route-map M-tenure-tmp out; no route-map M-tenure-tmp permit 10`,
+     no neighbor G route-map M-tenure-tmp out; no route-map M-tenure-tmp`,
   ],
   [
     "an entry that continues is complete before it acts",
@@ -166,7 +167,31 @@ test.for([
     mapped(entry("permit 5", "set metric 5", "on-match next"), TAGGED),
     `route-map M-tenure-tmp permit 10; match tag 1; router bgp 1; ${IPV4};
      ${PEER} route-map M-tenure-tmp out; route-map M permit 5; set metric 5; on-match next; router bgp 1;
-     ${IPV4}; ${PEER} route-map M out; no route-map M-tenure-tmp permit 10`,
+     ${IPV4}; ${PEER} route-map M out; no route-map M-tenure-tmp`,
+  ],
+  [
+    "a called map is deleted as a whole, because an empty one would deny",
+    mapped(CALLER, block("route-map SUB deny 10", "match tag 1"), "route-map SUB permit 20"),
+    mapped(CALLER),
+    "no route-map SUB",
+  ],
+  [
+    "a map that stays bound only loses its entries, because bgpd keeps a pointer to it",
+    mapped(TAGGED),
+    mapped(),
+    "no route-map M permit 10",
+  ],
+  [
+    "a called map is never without an entry",
+    mapped(CALLER, "route-map SUB permit 10"),
+    mapped(CALLER, "route-map SUB permit 20"),
+    "route-map SUB permit 20; no route-map SUB permit 10",
+  ],
+  [
+    "a rule gives way to its twin without exact-match",
+    "access-list A seq 10 permit 10.0.0.0/8 exact-match",
+    "access-list A seq 20 permit 10.0.0.0/8",
+    "no access-list A seq 10 permit 10.0.0.0/8 exact-match; access-list A seq 20 permit 10.0.0.0/8",
   ],
   [
     "routes are originated only after the filter that hides them",
@@ -302,6 +327,45 @@ test("a refusal names each line that cannot be reached", () => {
     expect.stringContaining("area 0"),
     expect.stringContaining("weight 5"),
   ]);
+});
+
+test.for([
+  ["access-list", "10.0.0.0/8 exact-match", "10.0.0.0/8"],
+  ["ipv6 access-list", "2001:db8::/32 exact-match", "2001:db8::/32"],
+  ["access-list", "ip host 10.0.0.1 any", "10.0.0.1"],
+  ["access-list", "ip 10.0.0.0 0.0.0.255 any", "10.0.0.0 0.0.0.255"],
+  ["ip prefix-list", "0.0.0.0/0 ge 0 le 8", "0.0.0.0/0 le 8"],
+  ["ip prefix-list", "0.0.0.0/0 le 8", "0.0.0.0/0 ge 0 le 8"],
+  ["ipv6 prefix-list", "::/0", "::/0 ge 0"],
+])("an %s with %s is refused %s, which FRR would drop", ([kind, present, added]) => {
+  const first = `${kind} A seq 10 permit ${present}`;
+  const withSecond = (action) => between(first, config(first, `${kind} A seq 20 ${action} ${added}`));
+  expect(withSecond("permit").diagnostics[0].message).toContain("FRR mistakes one rule for the other");
+  expect(withSecond("deny").kind).toBe("ok");
+});
+
+test.for(["8.4.4", "10.3"])("FRR %s loses a rule with any before a prefix takes its number", (release) => {
+  const withRule = (rule) => frr.read(config(`frr version ${release}`, list("P", `5 permit ${rule}`)));
+  const planned = valueOf(commandsBetween(dialect, withRule("any"), withRule("10.0.0.0/8")));
+  expect(sent(planned)).toEqual(["no ip prefix-list P seq 5 permit any", "ip prefix-list P seq 5 permit 10.0.0.0/8"]);
+});
+
+test("a rule with exact-match may follow its twin, but not precede it", () => {
+  const plain = "access-list A seq 20 permit 10.0.0.0/8";
+  const withTwin = (seq) => config(plain, `access-list A seq ${seq} permit 10.0.0.0/8 exact-match`);
+  expect(between(plain, withTwin(10)).diagnostics[0].message).toContain("at its next start");
+  expect(between(plain, withTwin(30)).kind).toBe("ok");
+});
+
+test("a member gets a prefix list only after its group has lost the distribute list", () => {
+  const lists = config(OURS, "access-list A seq 5 permit 10.1.0.0/16");
+  const bound = (line) => config(lists, bgp([OPEN, "neighbor G peer-group", AS, `${PEER} peer-group G`], line));
+  const planned = valueOf(between(bound("neighbor G distribute-list A in"), bound(`${PEER} prefix-list P in`)));
+  expect(sent(planned).filter((text) => /neighbor \S+ \w+-list/u.test(text))).toEqual([
+    "no neighbor G distribute-list A in",
+    `${PEER} prefix-list P in`,
+  ]);
+  expect(planned.gaps).toEqual([]);
 });
 
 test("after a refused command, an undo goes on with all that is safe without it", () => {
