@@ -34,7 +34,7 @@ export const LATER_MEMBERS: Readonly<Record<"header" | "section", LaterMembers>>
       "/deletedPrefixes",
       "/effects/*/filter",
     ],
-    terms: ["/cli", "/credentials", "/state"],
+    terms: ["/cli", "/credentials", "/state", "/effects/*/filter/mayOpen"],
   },
 };
 
