@@ -25,6 +25,8 @@ export interface PlanContents extends Pick<StorePlanRequest, "unreachable" | "pa
   readonly notes?: HeaderNotes;
   /** Present if a device was not read. Releases up to 0.26 omit it. */
   readonly unreadChanges?: UnreadChanges;
+  /** Releases up to 0.29 omit it. Their plans have no effect on a filter, whatever they do to one. */
+  readonly comparesFilters?: true;
   /** The sections for which the affected routes were listed. A procedure has them in its previews. */
   readonly routes?: readonly ListedRoutes[];
   /** About the routes at the time of planning. They are shown, and not approved. */

@@ -19,7 +19,7 @@ import type { ServerContext } from "../../../inventory/server-context.ts";
 import { readHeader, readSection } from "../../../base/stored/plan-document.ts";
 import { changesDevice } from "../../../base/stored/plan-scope.ts";
 import { requestNotices, shownForUnread } from "../../../base/stored/notices/stored-notices.ts";
-import { revisionBody } from "../../../base/stored/stored-plan.ts";
+import { planContents, revisionBody, unlessPruned } from "../../../base/stored/stored-plan.ts";
 import type { ChangeParts, DevicePart } from "./compare-changes.ts";
 import { followsWrites, risksOf } from "./predicted-section.ts";
 import type { ProcedureTerms } from "../../../../plan/documents/procedure-terms.ts";
@@ -48,8 +48,27 @@ interface PlanDocuments {
 export function changeParts(context: PartsContext, { digest, contents }: PlanDigests): Promise<ChangeParts> {
   return context.caches.load(PARTS, `${digest} ${contents ?? ""}`, async () => {
     const header = await readHeader(context.store, digest);
-    return partsOf(context, { header, contents }, (document) => document);
+    const parts = await partsOf(context, { header, contents }, (document) => document);
+    return markPredating(context, contents, parts);
   });
+}
+
+/** Marks the devices if the plan with these contents is from a release that compared no filters. */
+export async function markPredating(
+  { store }: PartsContext,
+  contents: PlanDigests["contents"],
+  parts: ChangeParts,
+): Promise<ChangeParts> {
+  if (!(await predatesFilters(store, contents))) return parts;
+  const marked = [...parts.devices].map(([id, part]) => [id, { ...part, predatesFilters: true }] as const);
+  return { ...parts, devices: new Map(marked) };
+}
+
+/** False if the contents are pruned, because the exception must not be given in doubt. */
+async function predatesFilters(store: PartsContext["store"], contents: PlanDigests["contents"]): Promise<boolean> {
+  if (contents === undefined) return true;
+  const stored = await unlessPruned(planContents(store, { contents }));
+  return stored !== undefined && stored.comparesFilters !== true;
 }
 
 /** Of a step of a procedure. Its preview knew neither the revisions of the earlier steps nor the warnings about them. */
@@ -168,7 +187,7 @@ export async function readPart(
     name: section.name,
     desired: writes && jsonDigest(writes),
     read: jsonDigest(isIdle(section) ? [] : { ...change, findings }),
-    comparesFilters: effects.some(({ filter }) => filter !== undefined),
+    hasFilterEffects: effects.some(({ filter }) => filter !== undefined),
     readBesideFilters: jsonDigest({ ...change, findings, impact, effects: beside }),
     isPredicted: followsWrites(await schemaOf(section.moduleSet), section, writes),
     risks: risksOf(section),

@@ -31,7 +31,9 @@ export interface DevicePart {
   readonly desired: string | undefined;
   /** Digest of its section. Absent if it was not read. */
   readonly read?: string;
-  readonly comparesFilters?: boolean;
+  /** The release that made its plan compared no filters. */
+  readonly predatesFilters?: true;
+  readonly hasFilterEffects?: boolean;
   /** Digest of its section without the effects on filters. */
   readonly readBesideFilters?: string;
   /** The review showed the operations that follow from desired state, and no others. */
@@ -94,7 +96,7 @@ export function partDifference(approved: DevicePart | undefined, now: DevicePart
 
 /** Plans of format version 19 and earlier compared no filters. Their approval covers the same operations. */
 function differsByComparedFilters(approved: DevicePart, now: DevicePart): boolean {
-  const isEarlier = approved.comparesFilters === false && now.comparesFilters === true;
+  const isEarlier = approved.predatesFilters === true && now.hasFilterEffects === true;
   return isEarlier && approved.readBesideFilters === now.readBesideFilters;
 }
 

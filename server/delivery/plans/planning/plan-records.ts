@@ -121,6 +121,7 @@ export function planSteps(server: ServerContext): Pick<GraphActivities, "storePl
           options: request.options,
           submission: request.submission,
           notes,
+          comparesFilters: true,
           ...(unread.length > 0 && { unreadChanges }),
           ...(await routeContents(context.store, await loadList(context.store, listed.routes ?? []))),
         }),

@@ -72,6 +72,7 @@ async function procedureRecord(context: ServerContext, submitted: StoreRequest):
     paths: [],
     options,
     request: submitted.request,
+    comparesFilters: true,
     ...(await procedureRouteContents(store, terms, steps)),
   };
   return {

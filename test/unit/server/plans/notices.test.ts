@@ -144,11 +144,22 @@ test("an approval from before filters were compared covers the same operations, 
     );
   };
   const compared = (finding) => ({ kind: "filter", message: "list", operations: [], filter: { findings: [finding] } });
-  const earlier = await part([{ kind: "ACL", message: "ACL a, which is in use, changes", operations: [] }]);
+  const vague = await part([{ kind: "ACL", message: "ACL a, which is in use, changes", operations: [] }]);
+  const earlier = { ...vague, predatesFilters: true };
   const now = await part([compared("now permits tcp/22")]);
   expect(partDifference(earlier, now)).toBeUndefined();
   expect(partDifference(earlier, await part([compared("now permits tcp/22")], ["other"]))).toBeDefined();
   expect(partDifference(now, await part([compared("now permits tcp/23")]))).toBeDefined();
+  expect(partDifference(await part([]), now)).toBeDefined();
+});
+
+test.each([
+  [undefined, true],
+  [{}, true],
+  [{ comparesFilters: true }, undefined],
+])("a plan with the contents %j predates the comparison of filters: %s", async (contents, expected) => {
+  const { devices } = await changeParts(context, stored({ contents }));
+  expect(devices.get("d2").predatesFilters).toBe(expected);
 });
 
 test("a note that effects are not computed is no part of the change", async () => {
