@@ -18,7 +18,8 @@ const EXAMPLES = { permits: "permitted", denies: "denied", modifies: "modified" 
 /** FRR drops these before any policy. */
 const MARTIAN = /^(?:(?:0|127)\.[\d.]+\/(?!0$)|2(?:2[4-9]|[3-5]\d)\.|fe[89ab].:|ff..:)/u;
 
-function canAdvertise({ prefix, asPath = "", communities = [] }, family) {
+function canAdvertise({ prefix, asPath = "", communities = [], claim: _, ...others }, family) {
+  if (Object.keys(others).length > 0) return false;
   const hasFamily = prefix.includes(":") === (family === "ipv6");
   const hasUsablePath = asPath.split(" ").every((asn) => /^(?:[1-9]\d*)?$/u.test(asn) && Number(asn) !== ASN);
   return hasFamily && !MARTIAN.test(prefix) && hasUsablePath && communities.every((each) => /^\d+:\d+$/u.test(each));
@@ -177,6 +178,22 @@ describe.skipIf(lacksRouters).for(FRR_RELEASES)("FRR %s", (release) => {
     const outcomes = await inboundOutcomes(withRule(old), withRule(rule));
     const kept = outcomes.filter(({ observed }) => observed === "same").map(({ route }) => route.prefix);
     expect(new Set(kept)).toEqual(new Set([prefix]));
+  });
+
+  test.for([
+    ["set tag 5", "match tag 5", "match tag 6"],
+    ["set community 64500:7", "match community C", "match community D"],
+    ["description default", "match origin igp", "match origin incomplete"],
+    ["description default", "match origin igp", "match metric 5"],
+    ["description default", "match origin igp", "match local-preference 100"],
+  ])("after %s, every route passes %s and none %s", async ([first, passed, failed]) => {
+    const lists =
+      "bgp community-list standard C seq 5 permit 64500:7\nbgp community-list standard D seq 5 permit 64500:1";
+    const withMatch = (match) =>
+      `${lists}\nroute-map M permit 10\n ${first}\n on-match next\nroute-map M permit 20\n ${match}`;
+    const outcomes = await inboundOutcomes(withMatch(passed), withMatch(failed));
+    const fates = outcomes.flatMap(({ predicted, observed }) => [predicted, observed]);
+    expect(new Set(fates)).toEqual(new Set(["denied"]));
   });
 
   test("many edits have an effect, and few predictions are unknown or cannot be observed", async ({ annotate }) => {

@@ -25,7 +25,8 @@ export const ATTRIBUTES: Readonly<Record<Attribute, AttributeKind>> = {
   interfaces: { label: "interface", shape: "set", plain: [[]] },
   tag: { label: "tag", shape: "single", plain: [["0"], ["64496"]] },
   metric: { label: "metric", shape: "single", plain: [["0"], ["64496"]] },
-  localPreference: { label: "local preference", shape: "single", plain: [["100"], ["64496"]] },
+  // A route from an external peer has none when the import policy tests it.
+  localPreference: { label: "local preference", shape: "single", plain: [[]] },
   origin: { label: "origin", shape: "single", plain: [["igp"], ["incomplete"], ["egp"]] },
   routeType: { label: "route type", shape: "single", plain: [[]] },
   sourceVrf: { label: "source VRF", shape: "single", plain: [[]] },

@@ -42,7 +42,7 @@ const MEMBERS = {
   rpki: "rpki",
   interface: "interfaces",
 };
-const UNSTATED = { tag: "0", metric: "0", localPreference: "100", origin: "igp", protocol: "bgp" };
+const UNSTATED = { tag: "0", metric: "0", origin: "igp", protocol: "bgp" };
 
 /** The member of a route that a match clause tests, and the values that it names. */
 export const valuesOf = remembered((text) => {

@@ -30,8 +30,8 @@ describe.each(["frr", "cisco-ios-cli", "arista-eos-cli"])("%s", (profile) => {
   });
 
   test("the example of a route without the default value states its own", async () => {
-    const { change } = await compare(profile, entry("permit", 10, "match local-preference 100"), entry("permit", 10));
-    expect(change.permits[0].example.localPreference).toBe("64496");
+    const { change } = await compare(profile, entry("permit", 10, "match origin igp"), entry("permit", 10));
+    expect(change.permits[0].example.origin).toBe("incomplete");
   });
 });
 
