@@ -64,7 +64,11 @@ function matchesCommunities(platform, list, rule, values) {
 }
 
 function matchesEntry(platform, list, { rule }, route) {
-  if (list.kind === "prefix list") return isInRange(parseRange(rule, list.family), route);
+  if (list.kind === "prefix list") {
+    // FRR takes 0 for no bound.
+    const bounded = platform === "frr" ? rule.replace(/ ge 0\b/u, "") : rule;
+    return isInRange(parseRange(bounded, list.family), route);
+  }
   if (list.kind === "access list") return isInRange(frrRange(rule, list.family), route);
   if (list.kind === "as-path list") return matchesPath(platform, rule, route);
   if (list.kind === "extcommunity list") return undefined;
