@@ -89,7 +89,7 @@ export interface FilterChange extends Difference {
   readonly event?: string | undefined;
   /** The changed nodes behind it. */
   readonly paths: readonly InstancePath[];
-  /** It selects packets for policy routing or NAT, and drops none. */
+  /** What it permits is selected for policy routing or NAT. Other packets are forwarded as usual. */
   readonly isSelector?: boolean | undefined;
   /** The changes at its users say all that follows from it, so a plan leaves it out. */
   readonly isCovered?: boolean | undefined;

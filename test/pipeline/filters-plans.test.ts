@@ -122,6 +122,8 @@ test.each([
   writeFileSync(old, list(["permit 10.0.0.0/8", "deny 10.0.0.0/8 exact-match"]));
   const { code, out } = await cli.tenure(`compare --effects --json --profile frr @ ${old}`, list(rules));
   expect([code, JSON.parse(out).filters]).toMatchObject([3, [{ denies: [{ text: denied }] }]]);
+  const plain = await cli.tenure(`compare --profile frr @ ${old}`, list(rules));
+  expect(plain).toMatchObject({ code: 3, text: expect.stringMatching(/"op":"create"|another order/u) });
 });
 
 test.each([

@@ -1,4 +1,6 @@
 import type { Command } from "commander";
+import { dialectOf } from "../../../codec/cli/dialect.ts";
+import { differingLines } from "../../../plan/filters/cli/differing-lines.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import type { Schema } from "../../../model/schema.ts";
 import type { ServerDefaultsMode } from "../../../plan/compare/compare.ts";
@@ -100,8 +102,8 @@ export function addCompare(program: Command, cli: CliRun): void {
       }
       const operations = shown.operations.length === 0 ? [] : clear.operations;
       const change = { observed, expected, operations, files: { before: files[1], after: files[0] } };
-      const { warnings, report: effects } = await effectsOf(profile, change, options.effects === true);
-      const differs = shown.operations.length > 0 || shown.findings.some(isUndecided) || effects?.hasEffect === true;
+      const { warnings, hasEffect, report: effects } = await effectsOf(profile, change, options.effects === true);
+      const differs = shown.operations.length > 0 || shown.findings.some(isUndecided) || hasEffect;
       if (!differs) session.remark(`no difference${isAllKnown(shown) ? "" : UNKNOWN}`);
       for (const finding of shown.findings) session.warn(findingNote(finding, (path) => path).text);
       for (const warning of warnings) session.warn(warning);
@@ -125,9 +127,15 @@ async function effectsOf(
   change: ComparedChange,
   hasReport: boolean,
 ): Promise<ComparedEffects> {
-  if (change.operations.length === 0 && !hasReport) return { warnings: [] };
+  if (change.operations.length === 0 && !hasReport && !linesDiffer(change)) return { warnings: [], hasEffect: false };
   const { comparedEffects } = await import("./compared-effects.ts");
   return comparedEffects(profile, change, hasReport);
+}
+
+/** Without an operation, only their order can. */
+function linesDiffer({ observed, expected }: ComparedChange): boolean {
+  const dialect = dialectOf(observed.schema);
+  return dialect !== undefined && differingLines(dialect.root, observed.roots, expected.roots).length > 0;
 }
 
 async function readConfiguration(

@@ -20,6 +20,8 @@ export interface MeaningContext {
   readonly conditions: Conditions;
   readonly platform: Platform;
   readonly purposeOf: (list: FilterName) => Purpose;
+  /** The lines outside all filters that use it. */
+  readonly usersOf: (map: FilterName) => readonly string[];
   /** The map is used only for policy routing or NAT. */
   readonly selectsPackets: (map: FilterName) => boolean;
   /** Of an IPv4 access list. */
@@ -58,9 +60,10 @@ export class PlatformMeaning implements LineMeaning {
   }
 
   match(line: PolicyLine, filters: Filters): Diagram {
-    const { conditions, platform, selectsPackets } = this.#context;
-    const tests = clauseTests(platform, line.text);
-    if (line.part !== undefined && selectsPackets(line.part.filter)) return this.#packetMatch(line, tests);
+    const { conditions, platform, selectsPackets, usersOf } = this.#context;
+    const map = line.part?.filter;
+    const tests = map && clauseTests(platform, line.text, () => usersOf(map));
+    if (map !== undefined && selectsPackets(map)) return this.#packetMatch(line, tests);
     return tests === undefined ? this.#listMatch(line, filters) : conditions.anyOf(tests);
   }
 

@@ -67,7 +67,7 @@ function routeDifference(sides: PolicySides, filter: FilterName, users: readonly
   return compareRoutes(sides.conditions, sides.versionsOf(filter, families), diagramOn);
 }
 
-/** For policy routing or NAT. Either may drop what it selects, so any difference may let more through. */
+/** For policy routing or NAT. Packets that take another way may reach more, so any difference may open. */
 function selectorDifference(sides: PolicySides, filter: FilterName): Difference & Pick<FilterChange, "isSelector"> {
   const { conditions, policies } = sides;
   if (!sides.selectsPackets(filter)) {

@@ -45,7 +45,7 @@ export class PolicySides {
   readonly #editsBehind = new Map<string, Edit[]>();
   readonly #after: DataTree;
   readonly #platform: Platform;
-  readonly #selectors = new Map<string, boolean>();
+  readonly #endUsers = new Map<string, readonly string[]>();
   readonly #purposes = new Map<string, Purpose>();
   /** The lines that seem to name a filter, but are not among the profile's `uses`, by that name. */
   readonly #strayUses: ReadonlyMap<string, readonly string[]>;
@@ -67,6 +67,7 @@ export class PolicySides {
         unreadLines: unreadDefinitions(change, side, reader),
         existedBefore: ({ id }) => this.policies.before.filters.has(id),
         purposeOf: (list) => this.purposeOf(list),
+        usersOf: (map) => this.endUsers(map),
         selectsPackets: (map) => this.selectsPackets(map),
         packetRules: (name) =>
           (lists ??= new AclConfig(platform, root, trees[side])).rulesOf({ version: "ipv4", name }),
@@ -112,11 +113,9 @@ export class PolicySides {
 
   /** An IOS map whose only users are IPv4 policy routing and NAT. */
   selectsPackets(filter: FilterName): boolean {
-    return getOrCreate(this.#selectors, filter.id, () => {
-      if (this.#platform !== "ios" || filter.source.clauses === undefined) return false;
-      const texts = this.endUsers(filter);
-      return texts.length > 0 && texts.every((text) => PACKET_LINE.test(text) && !text.includes("ipv6 "));
-    });
+    if (this.#platform !== "ios" || filter.source.clauses === undefined) return false;
+    const texts = this.endUsers(filter);
+    return texts.length > 0 && texts.every((text) => PACKET_LINE.test(text) && !text.includes("ipv6 "));
   }
 
   /** Of the filter, and of those that use it. */
@@ -127,9 +126,11 @@ export class PolicySides {
 
   /** The lines outside all filters that use it, directly or not. */
   endUsers(filter: FilterName): readonly string[] {
-    const filters = [...this.#dependents(filter)];
-    const users = SIDES.flatMap((side) => filters.flatMap((id) => this.policies[side].filters.usersOf(id)));
-    return users.flatMap(({ part, line }) => (part === undefined ? nestedText(line) : []));
+    return getOrCreate(this.#endUsers, filter.id, () => {
+      const filters = [...this.#dependents(filter)];
+      const users = SIDES.flatMap((side) => filters.flatMap((id) => this.policies[side].filters.usersOf(id)));
+      return users.flatMap(({ part, line }) => (part === undefined ? nestedText(line) : []));
+    });
   }
 
   /** The filter, and those that use it on either side. */

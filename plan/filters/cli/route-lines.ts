@@ -8,6 +8,7 @@ import type { Platform } from "./platforms.ts";
 
 const ENTRY = /(?: (?<seq>\d+))? (?<action>permit|deny) +(?<rule>.*)$/u;
 const IN_BLOCK = String.raw`(?<name>\S+) (?:> )?(?:\d+ )?(?<action>permit|deny) `;
+const NEXT_HOP = /^set (?:ip (?:default )?next-hop(?= \d)|(?:default )?interface)/u;
 const NO_CLAUSE = /^(?:description\b|remark\b|!)/u;
 
 /**
@@ -34,7 +35,7 @@ export function exactLines(platform: Platform, lines: readonly PolicyLine[]): re
     return filter === undefined ? asClauses(withPrintedFamily(platform, line)) : [numbered(line, filter, places)];
   });
   const joined = withJoinedValues(exact);
-  if (platform === "ios") return withJoinedMatches(joined);
+  if (platform === "ios") return withDoubtfulHops(withJoinedMatches(joined));
   return platform === "eos" ? withEosInheritance(joined) : joined;
 }
 
@@ -43,6 +44,19 @@ function withJoinedMatches(lines: readonly PolicyLine[]): readonly PolicyLine[] 
   const typeOf = ({ uses: [use] }: PolicyLine): string | undefined =>
     use?.isVariant === false ? use.source.kind : undefined;
   return joinedBy(lines, typeOf, (same) => ({ uses: same.flatMap(({ uses }) => uses) }));
+}
+
+/** IOS tries the next hops of an entry in the order of their lines, which a configuration does not keep. */
+function withDoubtfulHops(lines: readonly PolicyLine[]): readonly PolicyLine[] {
+  const hops = lines.filter(({ part, text }) => part?.role === "set" && NEXT_HOP.test(text));
+  const entries = groupBy(hops, ({ part, text }) => [part?.filter.id, part?.seq, NEXT_HOP.exec(text)].join());
+  const repeated = entries.flatMap(([, ...later]) => later);
+  const asCondition = (line: PolicyLine): PolicyLine => ({
+    ...line,
+    id: `${line.id} match`,
+    part: line.part && { ...line.part, role: "match" },
+  });
+  return [...lines, ...repeated.map(asCondition)];
 }
 
 /** `match tag 1` and `match tag 2` in one entry become `match tag 1 2`. */

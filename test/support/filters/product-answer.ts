@@ -1,6 +1,6 @@
 /** What the product says about two configuration texts. It reads and compares them as `tenure compare` does. */
 import { compareFiles } from "../../../client/cli/offline/compare-files.ts";
-import { misindentedFilters } from "../../../client/cli/offline/compared-effects.ts";
+import { comparedTrees } from "../../../client/cli/offline/compared-effects.ts";
 import { readSaved } from "../../../client/cli/offline/data-file.ts";
 import { filterChanges } from "../../../services/filters/filter-changes.ts";
 import { cliModel } from "../cli/dialects.ts";
@@ -18,7 +18,8 @@ export async function answersFrom(platform, before) {
     const next = valueOf(await read(after, { role: "desired", replaced: old }));
     const { observed, expected } = compareFiles(next, old, profile, { defaults: "explicit", as: "ops" });
     const files = { before: { name: "old", text: before }, after: { name: "new", text: after } };
-    return misindentedFilters(profile, schema, files) ?? filterChanges(profile, observed, expected);
+    const trees = comparedTrees(profile, { observed, expected, files }, true);
+    return filterChanges(profile, trees.before, trees.after);
   };
 }
 

@@ -48,13 +48,16 @@ test("a process of a protocol is a part of that protocol", async () => {
   expect(change.fateOf({ prefix: "10.0.0.0/8", protocol: "ospf 2" })).toBe("denied");
 });
 
-test.each(["match metric 10 +- 2", "match tag list L", "match route-type external type-1"])(
-  "%s is not modelled",
-  async (clause) => {
-    const { change } = await compare("cisco-ios-cli", entry("permit", 10), entry("permit", 10, clause));
-    expect(change).toMatchObject({ verdict: "unknown", unknown: [clause] });
-  },
-);
+test.each([
+  "match metric 10 +- 2",
+  "match tag list L",
+  "match route-type external type-1",
+  "match source-protocol isis core",
+  "match interface GigabitEthernet 0/1",
+])("%s is not modelled", async (clause) => {
+  const { change } = await compare("cisco-ios-cli", entry("permit", 10), entry("permit", 10, clause));
+  expect(change).toMatchObject({ verdict: "unknown", unknown: [clause] });
+});
 
 describe("a match on communities after an entry that sets them", () => {
   const marked = (setting, jump) =>
@@ -111,4 +114,44 @@ ${entry("deny", 10, "match extcommunity SITE")}${entry("permit", 20)}router bgp 
       "the effect is unknown. Not modelled: a match on the prefix of routes of the family l2vpn evpn",
     );
   });
+});
+
+test.each([
+  [
+    "frr",
+    "match source-protocol static",
+    "router bgp 1\n address-family ipv4 unicast\n  redistribute static route-map M\n",
+  ],
+  ["frr", "match local-preference 50", "router ospf\n redistribute bgp route-map M\n"],
+  [
+    "cisco-ios-cli",
+    "match tag 5",
+    "router bgp 1\n neighbor 10.0.0.2 remote-as 2\n neighbor 10.0.0.2 route-map M out\n",
+  ],
+])("on %s, %s is not modelled for a user that may skip it", async (profile, clause, user) => {
+  const { change } = await compare(profile, entry("permit", 10), entry("permit", 10, clause), user);
+  expect(change).toMatchObject({ verdict: "unknown", unknown: [clause] });
+});
+
+test("the order of an entry's next hops is not modelled", async () => {
+  const hops = ["set ip next-hop 10.0.0.2", "set ip next-hop 10.0.0.3"];
+  const user = "interface Vlan1\n ip policy route-map M\n";
+  const { change } = await compare(
+    "cisco-ios-cli",
+    entry("permit", 10, ...hops),
+    entry("permit", 10, ...hops.toReversed()),
+    user,
+  );
+  expect(change.verdict).toBe("unknown");
+});
+
+test("a map for NAT selects packets by their outgoing interface", async () => {
+  const user = "ip nat inside source route-map M interface Dialer1 overload\n";
+  const { findings } = await compare(
+    "cisco-ios-cli",
+    entry("permit", 10),
+    entry("permit", 10, "match interface Dialer1"),
+    user,
+  );
+  expect(findings).toEqual(["no longer selects any traffic without interface Dialer1"]);
 });

@@ -182,8 +182,8 @@ router bgp 64500
     expect(filter("10.0.0.9", "10.0.0.8")[1]).toMatch(
       /^now applies "set ip next-hop 10.0.0.8" instead of "set ip next-hop 10.0.0.9" to any traffic from 10.0.0.1/u,
     );
-    const narrower = ["address 102\n", "address 102\n match interface Dialer1\n"];
-    expect(filter(...narrower)[1]).toBe("no longer selects any traffic from 10.0.0.1 without interface Dialer1");
+    const narrower = ["STEER permit", "STEER deny"];
+    expect(filter(...narrower)[1]).toBe("no longer selects any traffic from 10.0.0.1");
     expect(changes(...narrower).filters[0].mayOpen).toBe(true);
   });
 

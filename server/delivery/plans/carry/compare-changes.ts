@@ -94,7 +94,7 @@ export function partDifference(approved: DevicePart | undefined, now: DevicePart
   return further.length === 0 ? undefined : `the read shows further effects: ${namesText(further, SHOWN_EFFECTS)}`;
 }
 
-/** Plans of format version 19 and earlier compared no filters. Their approval covers the same operations. */
+/** Plans of releases up to 0.29 compared no filters. Their approval covers the same operations. */
 function differsByComparedFilters(approved: DevicePart, now: DevicePart): boolean {
   const isEarlier = approved.predatesFilters === true && now.hasFilterEffects === true;
   return isEarlier && approved.readBesideFilters === now.readBesideFilters;
