@@ -34,6 +34,8 @@ export interface ResourceRequest<Spec> extends ReadRequest {
   readonly isRepair?: boolean | undefined;
   /** True: the lists that the spec gives replace the present ones. False: they add to them. */
   readonly exclusive: boolean | undefined;
+  /** The resource is exclusive, and gives this list. */
+  readonly replaces: (field: string) => boolean;
   /** The items that must leave one of the kind's `lists`: each one's value, or its `key` fields joined by a space. */
   readonly dropped: (field: string) => readonly string[];
 }

@@ -60,6 +60,7 @@ export function mapResource(
     isRepair,
     layout: resource.layout ?? {},
     spec: withDefaults(spec, existing ? lastRule(resource, present?.spec, root) : kind.defaults?.(spec)),
+    replaces: (field) => exclusive === true && resource.replaced?.includes(field) === true,
     dropped: (field) => dropped.get(field) ?? [],
   };
   const objects = capability.delete(request).map((entry) => entry.create("subtree").path);

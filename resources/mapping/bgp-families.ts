@@ -69,7 +69,11 @@ export function refuseUnfilteredFamilies(
 }
 
 export function withdrawnSources(request: ResourceRequest<BgpSpec>): BgpSpec["redistribute"] {
-  return SOURCES.filter((source) => request.dropped("redistribute").includes(source));
+  const { spec, present, replaces, dropped } = request;
+  // A source that only one family has is not read, and so is not among the dropped ones.
+  if (replaces("redistribute") && present?.unreadFields?.["redistribute"] !== undefined)
+    return SOURCES.filter((source) => !spec.redistribute.includes(source));
+  return SOURCES.filter((source) => dropped("redistribute").includes(source));
 }
 
 export interface ProcessFamilies {
@@ -101,6 +105,9 @@ export function processFamilies(
   if (after.some((each) => !listed.includes(each)))
     for (const field of ["redistribute", "maximumPaths"] as const) root.deviates(field);
   const sources = withdrawnSources(request);
+  const unread = present?.unreadFields?.["redistribute"];
+  if (unread !== undefined && sources.length > 0 && !request.replaces("redistribute"))
+    root.warn("redistribute", `${unread}; that is not changed`);
   const earlier = [...listed, ...(previous?.addressFamilies ?? (request.exclusive === true ? active : []))];
   return {
     listed,

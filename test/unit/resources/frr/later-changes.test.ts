@@ -133,3 +133,20 @@ describe("the IP version of a prefix list", () => {
     ]);
   });
 });
+
+test("an exclusive redistribute list also removes a source that only one family has", async () => {
+  const { lab, text } = await cliLab(
+    "frr",
+    `router bgp 65001
+ address-family ipv4 unicast
+  redistribute connected
+ exit-address-family
+ address-family ipv6 unicast
+  redistribute connected
+  redistribute static
+ exit-address-family`,
+  );
+  const spec = { asn: 65_001, addressFamilies: ["ipv4", "ipv6"], redistribute: ["connected"] };
+  await lab.put([resource("BGP", "bgp", spec, { exclusive: true })]);
+  expect(text().match(/redistribute \w+/gu)).toEqual(["redistribute connected", "redistribute connected"]);
+});
