@@ -47,7 +47,8 @@ export function compareFiles(
   const { unmanaged = [], readWarnings = [] } = read;
   const device = profile === undefined ? plainDevice : { ...plainDevice, quirks: profile.quirks };
   const scope = new DesiredScope(profile, unmanaged, [whole]);
-  const [desired, observed] = [scope.index.prune(whole), withoutReserved(read, device.quirks)];
+  const desired = scope.index.prune(whole);
+  const observed = withoutReserved(read, device.quirks);
   const between = (one: DataTree, other: DataTree): Compared => {
     const compared = compareGoal(one, other, { defaultsMode: options.defaults, device });
     const ordered = orderOperations(one.schema, compared.operations, { softReferences: device.quirks.softReferences });

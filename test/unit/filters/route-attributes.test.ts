@@ -42,7 +42,8 @@ test("on IOS, a route needs one of the values, in one line or in several", async
 });
 
 test("a process of a protocol is a part of that protocol", async () => {
-  const [one, all] = ["ospf 1", "ospf"].map((name) => entry("permit", 10, `match source-protocol ${name}`));
+  const one = entry("permit", 10, "match source-protocol ospf 1");
+  const all = entry("permit", 10, "match source-protocol ospf");
   const { change } = await compare("cisco-ios-cli", all, one);
   expect(change.permits).toEqual([]);
   expect(change.fateOf({ prefix: "10.0.0.0/8", protocol: "ospf 2" })).toBe("denied");
@@ -85,7 +86,8 @@ describe("a match on communities after an entry that sets them", () => {
   });
 
   test("on IOS it is not modelled", async () => {
-    const [before, after] = ["1:1", "1:2"].map((value) => marked(`set community ${value}`, "continue"));
+    const before = marked("set community 1:1", "continue");
+    const after = marked("set community 1:2", "continue");
     const { change } = await compare("cisco-ios-cli", before, after, "ip community-list standard C permit 1:1\n");
     expect(change.unknown).toContain("a match on community 1:1 after an entry that changes it");
   });
