@@ -5,6 +5,7 @@ import type { Prediction } from "../predict/predict.ts";
 import { Refused } from "../predict/refusal.ts";
 import { type CliState, chainOf, configLine, lastOf } from "../predict/state.ts";
 import { type Chain, isGroup } from "../predict/store.ts";
+import { singleSpaced } from "../single-spaced.ts";
 import type { Line } from "../split-lines.ts";
 import { wholeText } from "../statements.ts";
 import type { TypedLine, Typing } from "../typed/type-lines.ts";
@@ -97,7 +98,7 @@ export class TypedLists {
     const canonical = speller(this.#device, list, numbering);
     // The device's own spelling of a rule wins over the profile's.
     const shown = entryTexts(this.#device, list).flatMap((text) => splitEntry(text)?.rule ?? []);
-    const keyOf = (rule: string): string => canonical(rule) ?? rule.replace(/\s+/gu, " ");
+    const keyOf = (rule: string): string => canonical(rule) ?? singleSpaced(rule);
     const known = new Map(shown.map((rule) => [keyOf(rule), rule]));
     const present = entryTexts(state, list);
     const content = readEntries(numbering, present);

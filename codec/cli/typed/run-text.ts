@@ -17,6 +17,7 @@ import {
 import { type CliState, blockOf, chainOf, configLine, lastOf, stateOf, withMode } from "../predict/state.ts";
 import type { Chain } from "../predict/store.ts";
 import { literalChains } from "../read-lines.ts";
+import { singleSpaced } from "../single-spaced.ts";
 import type { Line } from "../split-lines.ts";
 import { keysIn, statementsIn } from "../statements.ts";
 import { correctionOf, isUnknownLine } from "./line-problems.ts";
@@ -181,7 +182,7 @@ function withErasedLines(prediction: Prediction): Prediction {
 export function predictTyped(dialect: Dialect, state: CliState, line: Line, options: PredictOptions = {}): Prediction {
   // A device that cannot store repeated spaces collapses them.
   const collapses = dialect.refused.some((each) => each.test("a  b"));
-  const text = collapses ? line.text.replace(/\s+/gu, " ") : line.text;
+  const text = collapses ? singleSpaced(line.text) : line.text;
   const opensBlock = line.children.length > 0;
   return predictLine(
     dialect,

@@ -1,6 +1,7 @@
 /** The gaps of a rule list that lacks a needed entry for a time. */
 import { pathOf } from "../../../codec/cli/predict/state.ts";
 import type { Chain } from "../../../codec/cli/predict/store.ts";
+import { singleSpaced } from "../../../codec/cli/single-spaced.ts";
 import { wholeText } from "../../../codec/cli/statements.ts";
 import type { Gap } from "../order/gaps.ts";
 
@@ -15,6 +16,6 @@ export function leakingGap(list: Chain, rule: string): Gap {
 
 function gapOf(list: Chain, rule: string, harm: string): Gap {
   const header = wholeText(list);
-  const message = `${header} lacks ${JSON.stringify(rule.replace(/ +/gu, " "))} for a moment, and ${harm}`;
+  const message = `${header} lacks ${JSON.stringify(singleSpaced(rule))} for a moment, and ${harm}`;
   return { message, subject: `${header} ${harm}`, paths: [pathOf(list)], cause: pathOf(list) };
 }

@@ -4,6 +4,7 @@ import { entryLines, numberingOf, speller } from "../../../codec/cli/lists/rule-
 import { hasLine } from "../../../codec/cli/predict/node-commands.ts";
 import { type CliState, stateOf } from "../../../codec/cli/predict/state.ts";
 import type { Chain } from "../../../codec/cli/predict/store.ts";
+import { singleSpaced } from "../../../codec/cli/single-spaced.ts";
 import { maskedText } from "../../../codec/cli/statements.ts";
 import { groupBy } from "../../../model/grouped.ts";
 import type { LineEdit } from "../line-edits.ts";
@@ -39,7 +40,7 @@ function notesOf(before: CliState, after: CliState, list: Chain): ListNotes {
   const rows = goal.map(({ seq, rule }, at) => ({
     at,
     rule,
-    name: JSON.stringify((numbering.shows === "all" ? withNumber(numbering, seq, rule) : rule).replace(/ +/gu, " ")),
+    name: JSON.stringify(singleSpaced(numbering.shows === "all" ? withNumber(numbering, seq, rule) : rule)),
     packets: packetsOf(rule),
     isNew: oldRules.get(seq) !== rule,
   }));

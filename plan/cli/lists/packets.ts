@@ -1,5 +1,6 @@
 /** Compares the packets that two ACL rules match. Words that are not understood make both answers cautious. */
 import { ipv4Number } from "../../../codec/cli/grammar/wildcards.ts";
+import { singleSpaced } from "../../../codec/cli/single-spaced.ts";
 
 export interface Range {
   readonly bits: number;
@@ -30,7 +31,7 @@ const EXTENDED = new RegExp(String.raw`^(?:permit|deny) (?:([\w-]+) )?${END} ${E
 const STANDARD = new RegExp(String.raw`^(?:permit|deny) (${ADDRESS}|\.\*)(?:(?<=\*) any)?$`, "u");
 
 export function packetsOf(rule: string): Packets | undefined {
-  const text = rule.replace(/ +/gu, " ").replace(/ log(?:-input)?$/u, "");
+  const text = singleSpaced(rule).replace(/ log(?:-input)?$/u, "");
   const only = STANDARD.exec(text)?.[1];
   if (only !== undefined) return { protocol: "", source: endOf(only), destination: endOf("any"), conditions: "" };
   const [, protocol = "", source, sourcePorts, destination, ports, conditions = ""] = EXTENDED.exec(text) ?? [];

@@ -8,6 +8,7 @@ import {
   type PolicySource,
 } from "../../../codec/cli/policy-source.ts";
 import { type Pattern, UNMATCHED } from "../../../codec/cli/pattern.ts";
+import { singleSpaced } from "../../../codec/cli/single-spaced.ts";
 import { statementsIn } from "../../../codec/cli/statements.ts";
 import { getOrCreate } from "../../../model/grouped.ts";
 import { formatInstancePath } from "../../../model/path.ts";
@@ -159,11 +160,6 @@ export class PolicyReader {
   #match(expression: string, text: string): RegExpExecArray | null {
     return getOrCreate(this.#expressions, expression, () => new RegExp(expression, "du")).exec(text);
   }
-}
-
-/** People align the words of their lines. */
-export function singleSpaced(text: string): string {
-  return text.replaceAll(/\s+/gu, " ");
 }
 
 /** These apply to one address family: that of their block, or else the default one. The others apply to the session. */

@@ -2,6 +2,7 @@
  * One line of an IOS or EOS access list as a rule. Where a line has words that are not modelled, the rule keeps the parts
  * that those words cannot widen, so the line is reported only for packets that it may match.
  */
+import { singleSpaced } from "../../../codec/cli/single-spaced.ts";
 import type { Bits, IpVersion } from "../fields.ts";
 import { PROTOCOLS, type PacketRule, type Service, only, ruleForAll, unknownRules } from "../packets/packet-rules.ts";
 import { takeAddress, takeIcmp, takePorts, takeProtocol } from "./acl-words.ts";
@@ -13,7 +14,7 @@ const NARROWING =
 
 /** `rule` has no sequence number. */
 export function readAclEntry(rule: string, version: IpVersion, groups: ObjectGroups): readonly PacketRule[] {
-  const text = rule.replace(/ +/gu, " ");
+  const text = singleSpaced(rule);
   const [action = "", ...words] = withoutLogging(text.split(" "));
   const identity = `${action} ${words.join(" ")}\n${groups.namedBy(words)}`;
   if (action !== "permit" && action !== "deny") return unknownRules(text, identity);

@@ -1,6 +1,7 @@
 /** Prepares the policy lines of a configuration for an exact comparison, which needs more than the order of commands does. */
 import type { PolicySource } from "../../../codec/cli/policy-source.ts";
-import { type FilterName, type PeerFact, type PolicyLine, singleSpaced } from "../../cli/policy/policy-lines.ts";
+import { singleSpaced } from "../../../codec/cli/single-spaced.ts";
+import { type FilterName, type PeerFact, type PolicyLine } from "../../cli/policy/policy-lines.ts";
 import { groupBy } from "../../../model/grouped.ts";
 import { type PlacedLine, nestedText } from "../../cli/placed-lines.ts";
 import { attributeOf } from "./attribute-clauses.ts";
