@@ -9,13 +9,13 @@
  */
 import { longestIncreasing } from "../../../model/longest-increasing.ts";
 import type { Conditions } from "../conditions.ts";
-import { BLOCK, type Diagram, NO_MATCH, PASS } from "../diagrams.ts";
+import { type Diagram, NO_MATCH } from "../diagrams.ts";
 import { differenceOf } from "../difference.ts";
 import type { IpVersion } from "../fields.ts";
 import type { Difference } from "../filter-change.ts";
-import { inPairs, union } from "../sets.ts";
+import { union } from "../sets.ts";
 import { packetInputs } from "./describe-packets.ts";
-import { type PacketRule, mayOverlap, packetsOf } from "./packet-rules.ts";
+import { type PacketRule, firstMatch, mayOverlap, packetsOf } from "./packet-rules.ts";
 
 /** With more changed rules, the search for overlaps costs more than it saves. */
 const FEW_CHANGES = 100;
@@ -37,11 +37,8 @@ export function compareRules(
     const sets = changed.map((rule) => packetsOf(conditions, { ...rule, unmodelled: undefined }));
     const scope = union(diagrams, sets);
     const inScope = (rule: PacketRule): Diagram => diagrams.series(packetsOf(conditions, rule), scope);
-    const diagramOf = (rules: readonly PacketRule[]): Diagram => {
-      const own = rules.slice(start).filter(matters);
-      const entries = own.map((rule) => diagrams.guard(inScope(rule), rule.permits ? PASS : BLOCK));
-      return inPairs(entries, (a, b) => diagrams.first(a, b)) ?? NO_MATCH;
-    };
+    const diagramOf = (rules: readonly PacketRule[]): Diagram =>
+      firstMatch(diagrams, rules.slice(start).filter(matters), inScope) ?? NO_MATCH;
     const decided = union(diagrams, old.slice(0, start).filter(matters).map(inScope));
     return { before: diagramOf(old), after: diagramOf(next), inputs: packetInputs(conditions, version), decided };
   });

@@ -79,9 +79,17 @@ export function packetsOf(conditions: Conditions, rule: PacketRule): Diagram {
 
 /** The list ends with a rule for all packets. */
 export function permittedPackets(conditions: Conditions, rules: readonly PacketRule[]): Diagram {
-  const { diagrams } = conditions;
-  const entries = rules.map((rule) => diagrams.guard(packetsOf(conditions, rule), rule.permits ? PASS : BLOCK));
-  return inPairs(entries, (a, b) => diagrams.first(a, b)) ?? BLOCK;
+  return firstMatch(conditions.diagrams, rules, (rule) => packetsOf(conditions, rule)) ?? BLOCK;
+}
+
+/** The verdict of the first rule that matches a packet. Undefined if there are no rules. */
+export function firstMatch(
+  diagrams: Diagrams,
+  rules: readonly PacketRule[],
+  matchedBy: (rule: PacketRule) => Diagram,
+): Diagram | undefined {
+  const entries = rules.map((rule) => diagrams.guard(matchedBy(rule), rule.permits ? PASS : BLOCK));
+  return inPairs(entries, (a, b) => diagrams.first(a, b));
 }
 
 function serviceSet(diagrams: Diagrams, service: Service): Diagram {
