@@ -60,6 +60,7 @@ export function communitiesMatch(source: string, isSingle: boolean): AttributeTe
   const expression = readExpression(source);
   const isCommunity = (word: string): boolean =>
     /^(?:0|[1-9]\d*):(?:0|[1-9]\d*)$/u.test(word) && word.split(":").every((half) => Number(half) < 2 ** 16);
+  const isValid = (words: Value): boolean => words.every(isCommunity) && new Set(words).size === words.length;
   const textsOf = (value: Value): Value => (isSingle ? value : [value.toSorted(compareNatural).join(" ")]);
   return (
     expression && {
@@ -67,7 +68,7 @@ export function communitiesMatch(source: string, isSingle: boolean): AttributeTe
       text: `communities that match ${source}`,
       holds: (value) => textsOf(value).some((text) => isFoundIn(expression, text)),
       cost: expression.cost * POSITIONS,
-      samples: () => completed(expression.samples, ["1", ":1", "1:"]).filter((words) => words.every(isCommunity)),
+      samples: () => completed(expression.samples, ["1", ":1", "1:"]).filter(isValid),
     }
   );
 }

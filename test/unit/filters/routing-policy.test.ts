@@ -213,6 +213,10 @@ router bgp 64500
     expect(changes("64500:1..", "64500:2..").routing[0].permits[0].example.communities).toEqual(["64500:211"]);
   });
 
+  test("an example has no community twice", () => {
+    expect(changes("_64500:1.._", "^1:1 1:1$").routing[0]).toMatchObject({ verdict: "unknown", permits: [] });
+  });
+
   test("a policy template may filter further", () => {
     const edit = [" neighbor 10.0.0.2 filter-list 1 in\n", " neighbor 10.0.0.2 inherit peer-policy EDGE\n"];
     expect(routing(...edit)[0][1]).toContain("Not modelled: inherit peer-policy EDGE");
