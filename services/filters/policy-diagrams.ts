@@ -33,6 +33,8 @@ export const KIND_NAMES: Readonly<Record<FilterKind, string>> = {
 export interface Evaluation {
   readonly side: Side;
   readonly isImport: boolean;
+  /** The user may skip a match on communities or the AS path, as IOS-XE does when it redistributes static routes. */
+  readonly maySkipBgpLists?: boolean;
 }
 
 export class PolicyDiagrams {
@@ -120,8 +122,9 @@ export class PolicyDiagrams {
     return inPairs([...rules, BLOCK], (a, b) => diagrams.first(a, b)) ?? BLOCK;
   }
 
-  #matched(match: PolicyStatement["match"] = {}, { side, isImport }: Evaluation): Diagram {
+  #matched(match: PolicyStatement["match"] = {}, evaluation: Evaluation): Diagram {
     const { diagrams } = this.conditions;
+    const { side, isImport } = evaluation;
     const anyOf = <Item>(items: readonly Item[], setOf: (item: Item) => Diagram): Diagram =>
       items.length === 0 ? PASS : union(diagrams, items.map(setOf));
     return intersection(diagrams, [
@@ -129,12 +132,18 @@ export class PolicyDiagrams {
       match.prefixes === undefined ? PASS : this.#prefixes(match.prefixes, false),
       anyOf(allOf(match.family), (family) => this.#family(family)),
       anyOf(allOf(match.protocol), (name) => (isImport ? (name === "bgp" ? PASS : BLOCK) : this.protocol(name))),
-      anyOf(allOf(match.communityList), (name) => this.list("CommunityList", name, side)),
-      anyOf(allOf(match.asPathList), (name) => this.list("ASPathList", name, side)),
+      anyOf(allOf(match.communityList), (name) => this.#bgpList("CommunityList", name, evaluation)),
+      anyOf(allOf(match.asPathList), (name) => this.#bgpList("ASPathList", name, evaluation)),
       anyOf(allOf(match.policy), (name) =>
         this.conditions.unmodelled(`the call of routing policy ${name}`, this.#content("RoutingPolicy", name, side)),
       ),
     ]);
+  }
+
+  #bgpList(kind: FilterKind, name: string, { side, maySkipBgpLists }: Evaluation): Diagram {
+    if (maySkipBgpLists !== true) return this.list(kind, name, side);
+    const line = `the match on ${KIND_NAMES[kind]} ${name} outside a BGP session`;
+    return this.conditions.unmodelled(line, `skipped ${this.#content(kind, name, side)}`);
   }
 
   /** A diagram asks only for the IP version of a route, not whether it is a VPN route. */

@@ -27,7 +27,7 @@ export function policyKindChanges(change: ConfigChange, objects: FilterObjects):
   );
   const others = objects.all
     .filter((object) => object.kind === "RoutingPolicy" && objects.pathsBehind(object).length > 0)
-    .flatMap((policy) => otherUsers(objects, policies, policy, inChains.has(policy.name)));
+    .flatMap((policy) => otherUsers(change, objects, policies, policy, inChains.has(policy.name)));
   const detached = objects.all
     .filter(({ kind }) => kind === "RoutingPolicy")
     .flatMap((policy) => lostUsers(change, objects, policy));
@@ -35,11 +35,12 @@ export function policyKindChanges(change: ConfigChange, objects: FilterObjects):
   const reached = new Set(users.flatMap((user) => user.filterPaths()));
   const filters = objects.all
     .filter(({ kind, changed }) => kind !== "ACL" && changed.length > 0)
-    .map((object) => ownChange(objects, policies, object, reached));
+    .map((object) => ownChange(change, objects, policies, object, reached));
   return { filters, routing: routingChanges(policies.conditions, users) };
 }
 
 function ownChange(
+  change: ConfigChange,
   objects: FilterObjects,
   policies: PolicyDiagrams,
   object: FilterObject,
@@ -52,7 +53,7 @@ function ownChange(
     naming.length > 0 && naming.every((each) => each.kind === "ACL" && specOf(each.sides.after) !== undefined);
   const hasOtherUses = kind !== "RoutingPolicy" && uses.length > 0;
   return {
-    ...ownDifference(policies, object),
+    ...ownDifference(policies, object, maySkipBgpLists(change, uses)),
     kind: KIND_NAMES[kind],
     name,
     usedBy: [...new Set([...naming.map((each) => `${KIND_NAMES[each.kind]} ${each.name}`), ...uses.map(useLabel)])],
@@ -65,17 +66,22 @@ function ownChange(
 }
 
 /** By itself, an object that does not exist matches no route. */
-function ownDifference(policies: PolicyDiagrams, { kind, name, sides }: FilterObject): Difference {
+function ownDifference(policies: PolicyDiagrams, { kind, name, sides }: FilterObject, maySkip: boolean): Difference {
   return compareRoutes(policies.conditions, BOTH_VERSIONS, (side) => {
     if (sides[side] === undefined) return BLOCK;
-    return kind === "RoutingPolicy" ? aloneDiagram(policies, name, side) : policies.list(kind, name, side);
+    return kind === "RoutingPolicy" ? aloneDiagram(policies, name, side, maySkip) : policies.list(kind, name, side);
   });
 }
 
 /** Whatever follows the policy may accept or reject the routes that it leaves. */
-function aloneDiagram(policies: PolicyDiagrams, name: string, side: Side): Diagram {
+function aloneDiagram(policies: PolicyDiagrams, name: string, side: Side, maySkip: boolean): Diagram {
   const next = policies.conditions.unmodelled("the default for routes that the policy leaves undecided");
-  return policies.policy(name, { side, isImport: false }, next);
+  return policies.policy(name, { side, isImport: false, maySkipBgpLists: maySkip }, next);
+}
+
+/** A family whose policies see the whole routing table evaluates every match for every user. */
+function maySkipBgpLists({ family }: ConfigChange, uses: readonly InstancePath[]): boolean {
+  return family.exportsRoutingTable !== true && uses.some((path) => !IN_SESSION.test(formatInstancePath(path)));
 }
 
 function sessionUsers(
@@ -122,6 +128,7 @@ function chainDiagram({ family }: ConfigChange, policies: PolicyDiagrams, chain:
 
 /** Such as the export of an IGP, or a peer group without a peer that is read. */
 function otherUsers(
+  change: ConfigChange,
   objects: FilterObjects,
   policies: PolicyDiagrams,
   policy: FilterObject,
@@ -137,7 +144,7 @@ function otherUsers(
       versions: BOTH_VERSIONS,
       filters: { before: filters, after: filters },
       variant: "",
-      diagramOn: (side) => aloneDiagram(policies, policy.name, side),
+      diagramOn: (side) => aloneDiagram(policies, policy.name, side, maySkipBgpLists(change, [path])),
       ownPaths: [],
       filterPaths: () => objects.pathsBehind(policy),
     }));

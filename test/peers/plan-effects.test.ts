@@ -39,6 +39,28 @@ describePeer("effects of edits on iosxe", missing, () => {
     expect(await messages([], { [vlan]: 10 }, { [vlan]: 20 })).toEqual(["the VLANs of GigabitEthernet1 change"]);
   });
 
+  test("a match on communities is not modelled for the redistribution of static routes", async () => {
+    const schema = await compileSet({ paths, implement: RESOURCE_MODULES.iosxe });
+    const family = `${native}/router/Cisco-IOS-XE-bgp:bgp[id='65001']/address-family/no-vrf/ipv4[af-name='unicast']`;
+    const tree = async (...statements: object[]) => {
+      const lab = new ResourceLab(schema);
+      await lab.put([
+        resource("CommunityList", "marked", { name: "marked", members: ["65001:1"] }),
+        resource("RoutingPolicy", "own", { name: "own", statements }),
+        resource("BGP", "bgp", { asn: 65001 }),
+      ]);
+      lab.forgetServices();
+      await lab.configure({ [`${family}/ipv4-unicast/redistribute/static/default/route-map`]: "own" });
+      return lab.tree();
+    };
+    const marked = { name: "10", match: { communityList: "marked" }, action: "reject" };
+    const rest = { name: "20", action: "accept" };
+    const { effects } = changeOf(await tree(rest), await tree(marked, rest));
+    expect(effects.map(({ filter }) => filter?.findings)).toEqual([
+      ["the effect is unknown. Not modelled: the match on community list marked outside a BGP session"],
+    ]);
+  });
+
   test("a prefix list that a policy names is detached elsewhere", async () => {
     const statements = [{ name: "10", match: { prefixList: "own" }, action: "accept" }];
     const specs = [

@@ -11,12 +11,16 @@ export interface LineMeaning {
   rule(part: FilterPart, line: PolicyLine): Diagram;
   /** The routes that a `match` line of a map matches. */
   match(line: PolicyLine, filters: Filters): Diagram;
+  /** The routes that a `match` line rejects by itself, whatever the rest of its entry says. */
+  rejected(line: PolicyLine): Diagram;
   /** Passes every route, with the `set` lines of one entry. */
   settings(lines: readonly PolicyLine[], filters: Filters): Diagram;
   /** A called map, or the entries after a `continue`, get the route as `earlier` left it. */
   series(earlier: Diagram, later: Diagram): Diagram;
   /** The result for a route that no entry matches after this `continue`. */
   afterLastEntry(line: PolicyLine): Diagram;
+  /** The result of a `continue` to an entry that does not exist. `later` is that of the entries with higher numbers. */
+  missingTarget(line: PolicyLine, later: Diagram): Diagram;
   /** The result of a `call` of a map that is not defined. */
   missingCall(map: FilterName, filters: Filters): Diagram;
   /** The result of a filter without entries. */
@@ -154,10 +158,12 @@ export class Filters {
     const lines = [...filter.entries.at(seq)].sort((a, b) => (a.text < b.text ? -1 : 1));
     const head = lines.find(({ part }) => part?.role === "entry");
     if (head?.part === undefined) return NO_MATCH;
-    const matches = lines.filter(({ part }) => part?.role === "match").map((line) => this.#meaning.match(line, this));
+    const clauses = lines.filter(({ part }) => part?.role === "match");
+    const matches = clauses.map((line) => this.#meaning.match(line, this));
     const result = head.part.permits ? this.#permitted(filter, lines) : BLOCK;
     const conditions = [this.#meaning.rule(head.part, head), ...matches];
-    return conditions.reduce((inner, condition) => this.#diagrams.guard(condition, inner), result);
+    const entry = conditions.reduce((inner, condition) => this.#diagrams.guard(condition, inner), result);
+    return clauses.reduce((rest, line) => this.#diagrams.choice(this.#meaning.rejected(line), BLOCK, rest), entry);
   }
 
   #permitted(filter: Filter, lines: readonly PolicyLine[]): Diagram {
@@ -174,9 +180,11 @@ export class Filters {
   }
 
   #continued({ table, entries }: Filter, line: PolicyLine): Diagram {
-    const next = Math.max((line.part?.seq ?? 0) + 1, Number(line.part?.value ?? 0));
-    const later = table.from(next);
-    if (later === NO_MATCH && entries.keys().every((each) => each < next)) return PASS;
-    return this.#diagrams.first(later, this.#meaning.afterLastEntry(line));
+    const target = Number(line.part?.value ?? 0);
+    const next = Math.max((line.part?.seq ?? 0) + 1, target);
+    const rest = table.from(next);
+    if (rest === NO_MATCH && entries.keys().every((each) => each < next)) return PASS;
+    const later = this.#diagrams.first(rest, this.#meaning.afterLastEntry(line));
+    return target === 0 || entries.has(target) ? later : this.#meaning.missingTarget(line, later);
   }
 }

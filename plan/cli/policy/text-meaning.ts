@@ -34,6 +34,10 @@ export class TextMeaning implements LineMeaning {
     return this.#diagrams.condition(byContent(line, filters));
   }
 
+  rejected(): Diagram {
+    return BLOCK;
+  }
+
   settings(lines: readonly PolicyLine[], filters: Filters): Diagram {
     const settings = lines.map((line) => [line.part?.value ?? "", byContent(line, filters)] as const);
     return this.#diagrams.passWith(Object.fromEntries(settings));
@@ -46,6 +50,10 @@ export class TextMeaning implements LineMeaning {
   /** Platforms disagree, so both results must be safe. */
   afterLastEntry(): Diagram {
     return this.#diagrams.condition("passes after the last entry");
+  }
+
+  missingTarget(_line: PolicyLine, later: Diagram): Diagram {
+    return later;
   }
 
   /** It is skipped. But a kept map still exists without entries, and denies. */

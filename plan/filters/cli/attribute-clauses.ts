@@ -30,35 +30,6 @@ const CLAUSES: ReadonlyMap<string, Clause> = new Map<string, Clause>([
   ["interface", { attribute: "interfaces", value: /(?<!\S)(?!any$)[A-Za-z]\S*/gu }],
 ]);
 
-const ROUTER = /^router /u;
-const BGP = /^router bgp /u;
-const REDISTRIBUTION = /^router .* (?:redistribute|distribute-list) /u;
-const ZEBRA = /(?:^|> )ip(?:v6)? (?:protocol|nht) /u;
-const MOST_DAEMONS = /^router (?:bgp|ospf|rip)|(?:^|> )ip(?:v6)? (?:protocol|nht) /u;
-const OF_BGP = { localPreference: BGP, origin: BGP, rpki: BGP };
-
-/** The lines that are known to evaluate a clause. Another user of the map may skip it, so that it matches every route. */
-const USERS: Readonly<Record<Platform, Partial<Record<Attribute, RegExp>>>> = {
-  frr: { ...OF_BGP, sourceVrf: BGP, metric: BGP, tag: MOST_DAEMONS, interfaces: MOST_DAEMONS, protocol: ZEBRA },
-  ios: {
-    ...OF_BGP,
-    metric: ROUTER,
-    tag: REDISTRIBUTION,
-    protocol: REDISTRIBUTION,
-    routeType: REDISTRIBUTION,
-    interfaces: /^ip nat |^router .* (?:redistribute|distribute-list) /u,
-  },
-  eos: {
-    ...OF_BGP,
-    metric: ROUTER,
-    protocol: ROUTER,
-    routeType: ROUTER,
-    tag: REDISTRIBUTION,
-    interfaces: REDISTRIBUTION,
-  },
-  other: {},
-};
-
 /** The settings of these attributes have several keywords. */
 const LIST_SETTINGS: readonly (readonly [RegExp, Attribute])[] = [
   [/^set (?:community|comm-list) /u, "communities"],
@@ -75,15 +46,9 @@ export function attributeOf(line: string): Attribute | undefined {
 }
 
 /** A route must pass one of them. Undefined if the line is not modelled. Only IOS takes several values. */
-export function clauseTests(
-  platform: Platform,
-  line: string,
-  usersOfMap: () => readonly string[],
-): readonly AttributeTest[] | undefined {
+export function clauseTests(platform: Platform, line: string): readonly AttributeTest[] | undefined {
   const { attribute, values } = clauseIn(line) ?? {};
   if (attribute === undefined || values === undefined || (values.length > 1 && platform !== "ios")) return undefined;
-  const evaluating = USERS[platform][attribute];
-  if (evaluating === undefined || !usersOfMap().every((user) => evaluating.test(user))) return undefined;
   const test = ATTRIBUTES[attribute].shape === "set" ? hasMember : hasValue;
   return values.map((value) => test(attribute, value));
 }

@@ -10,6 +10,7 @@ import { VERSION_BIT, prefixRule } from "../prefix-rule.ts";
 import { setting, together } from "../routes/settings.ts";
 import { intersection, union } from "../sets.ts";
 import { answerAfter, clauseTests } from "./attribute-clauses.ts";
+import { isEvaluatedByAll } from "./clause-users.ts";
 import * as rules from "./list-rules.ts";
 import type { Platform } from "./platforms.ts";
 
@@ -62,9 +63,20 @@ export class PlatformMeaning implements LineMeaning {
   match(line: PolicyLine, filters: Filters): Diagram {
     const { conditions, platform, selectsPackets, usersOf } = this.#context;
     const map = line.part?.filter;
-    const tests = map && clauseTests(platform, line.text, () => usersOf(map));
-    if (map !== undefined && selectsPackets(map)) return this.#packetMatch(line, tests);
+    if (map === undefined || !isEvaluatedByAll(platform, line.text, usersOf(map)))
+      return this.#unmodelledMatch(line, filters);
+    const tests = clauseTests(platform, line.text);
+    if (selectsPackets(map)) return this.#packetMatch(line, tests);
     return tests === undefined ? this.#listMatch(line, filters) : conditions.anyOf(tests);
+  }
+
+  /** An IOS policy list that denies rejects its routes, even if the entry's other clauses do not match them. */
+  rejected({ text }: PolicyLine): Diagram {
+    return text.startsWith("match policy-list ") ? this.#context.conditions.unmodelled(text, `deny ${text}`) : BLOCK;
+  }
+
+  #unmodelledMatch(line: PolicyLine, filters: Filters): Diagram {
+    return this.#context.conditions.unmodelled(line.text, setting(line.text, contentOf(line, filters)));
   }
 
   #packetMatch({ text, uses }: PolicyLine, tests: readonly AttributeTest[] = []): Diagram {
@@ -83,8 +95,7 @@ export class PlatformMeaning implements LineMeaning {
     const version = usual?.groups?.["version"];
     // Only FRR is known to treat a missing list of communities or AS paths in one way.
     const isDefined = platform === "frr" || version !== undefined || uses.every(({ id }) => filters.has(id));
-    if (usual === null || uses[0]?.isVariant !== false || !isDefined)
-      return conditions.unmodelled(text, setting(text, contentOf(line, filters)));
+    if (usual === null || uses[0]?.isVariant !== false || !isDefined) return this.#unmodelledMatch(line, filters);
     const needsAll = platform === "eos" && !text.includes(" or-results ") && version === undefined;
     const lists = needsAll
       ? intersection(
@@ -118,6 +129,13 @@ export class PlatformMeaning implements LineMeaning {
     return platform === "frr"
       ? BLOCK
       : conditions.unmodelled(`${text}, for routes that no later entry matches`, "continue");
+  }
+
+  /** FRR goes on with the next higher entry. EOS has been seen to accept the route at once. */
+  missingTarget({ text }: PolicyLine, later: Diagram): Diagram {
+    const { conditions, platform } = this.#context;
+    if (platform === "frr") return later;
+    return conditions.diagrams.choice(conditions.unmodelled(`${text}, which names no entry`), later, PASS);
   }
 
   /** FRR skips it. But unless Tenure now deletes it as a whole, the map may exist without entries, unprinted, and deny. */

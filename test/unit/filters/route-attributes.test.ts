@@ -135,6 +135,63 @@ test.each([
   expect(change).toMatchObject({ verdict: "unknown", unknown: [clause] });
 });
 
+describe("a match on a list", () => {
+  const LISTS = {
+    frr: "bgp community-list standard L seq 5 permit 1:1\nip prefix-list L seq 5 permit 10.0.0.0/8\nipv6 prefix-list L seq 5 permit 2001:db8::/32\n",
+    "cisco-ios-cli": "ip community-list standard L permit 1:1\nip as-path access-list 7 permit _1_\n",
+    "arista-eos-cli": "ip community-list L permit 1:1\n",
+  };
+  const added = async (profile, clause, user) => {
+    const permitted = entry("permit", 20);
+    return (await compare(profile, permitted, entry("deny", 10, clause) + permitted, LISTS[profile] + user)).change;
+  };
+
+  test.each([
+    ["cisco-ios-cli", "match community L", "router bgp 1\n redistribute static route-map M\n"],
+    ["cisco-ios-cli", "match as-path 7", "router bgp 1\n address-family ipv4\n  network 10.0.0.0 route-map M\n"],
+    ["arista-eos-cli", "match community L", "router ospf 1\n redistribute connected route-map M\n"],
+    ["frr", "match community L", "router ospf\n redistribute bgp route-map M\n"],
+    ["frr", "match ipv6 address prefix-list L", "router ospf\n redistribute static route-map M\n"],
+    ["frr", "match ip address prefix-list L", "router ospf6\n redistribute static route-map M\n"],
+  ])("on %s, %s is not modelled for a user that may skip it", async (profile, clause, user) => {
+    expect(await added(profile, clause, user)).toMatchObject({ verdict: "unknown", unknown: [clause], denies: [] });
+  });
+
+  test.each([
+    ["cisco-ios-cli", "match community L", "router ospf 1\n redistribute bgp 1 subnets route-map M\n"],
+    ["cisco-ios-cli", "match community L", "vrf definition A\n address-family ipv4\n  import map M\n"],
+    ["frr", "match ip address prefix-list L", "router ospf\n redistribute static route-map M\n"],
+    ["frr", "match ipv6 address prefix-list L", "router ospf6\n redistribute static route-map M\n"],
+  ])("on %s, %s is modelled for a user that evaluates it", async (profile, clause, user) => {
+    expect((await added(profile, clause, user)).verdict).toBe("changed");
+  });
+});
+
+describe("a jump to an entry that does not exist", () => {
+  const jump = (profile, clause) => {
+    const last = (action) => entry("permit", 10, clause) + entry(action, 40);
+    return compare(profile, last("permit"), last("deny"));
+  };
+
+  test("goes on with the next entry on FRR", async () => {
+    expect((await jump("frr", "on-match goto 30")).findings).toEqual(["no longer permits any IPv4 route"]);
+  });
+
+  test.each(["cisco-ios-cli", "arista-eos-cli"])("is not modelled on %s", async (profile) => {
+    const { change } = await jump(profile, "continue 30");
+    expect(change).toMatchObject({ verdict: "unknown", unknown: ["continue 30, which names no entry"], denies: [] });
+    expect((await jump(profile, "continue 40")).change.verdict).toBe("changed");
+  });
+});
+
+test("an IOS policy list may reject routes that the rest of its entry does not match", async () => {
+  const lists = "ip prefix-list A seq 5 permit 10.1.0.0/16\nip prefix-list B seq 5 permit 10.2.0.0/16\n";
+  const withPolicyList = (seq) => entry("permit", seq, "match ip address prefix-list A", "match policy-list P");
+  const other = entry("permit", 20, "match ip address prefix-list B");
+  const { change } = await compare("cisco-ios-cli", withPolicyList(10) + other, other + withPolicyList(30), lists);
+  expect(change).toMatchObject({ verdict: "unknown", unknown: ["match policy-list P"], mayOpen: true });
+});
+
 test("the order of an entry's next hops is not modelled", async () => {
   const hops = ["set ip next-hop 10.0.0.2", "set ip next-hop 10.0.0.3"];
   const user = "interface Vlan1\n ip policy route-map M\n";
