@@ -142,7 +142,7 @@ export class PolicyDiagrams {
 
   #bgpList(kind: FilterKind, name: string, { side, maySkipBgpLists }: Evaluation): Diagram {
     if (maySkipBgpLists !== true) return this.list(kind, name, side);
-    const line = `the match on ${KIND_NAMES[kind]} ${name} outside a BGP session`;
+    const line = `the match on ${KIND_NAMES[kind]} ${name}, which this use may skip`;
     return this.conditions.unmodelled(line, `skipped ${this.#content(kind, name, side)}`);
   }
 

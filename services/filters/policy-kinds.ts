@@ -14,6 +14,8 @@ type Chain = RouteFilter<string>;
 
 const BOTH_VERSIONS = ["ipv4", "ipv6"] as const;
 const IN_SESSION = /(?:neighbor|group)s?\b|bgp\/(?:[\w-]+:)?(?:import|export)\b/u;
+/** Further uses whose routes come from BGP's table. */
+const OF_BGP_ROUTES = /peer-policy|\/(?:import|export)\/|redistribute\/(?:[\w-]+:)?bgp\b/u;
 
 export function policyKindChanges(change: ConfigChange, objects: FilterObjects): FilterChanges {
   const policies = new PolicyDiagrams(objects);
@@ -79,9 +81,11 @@ function aloneDiagram(policies: PolicyDiagrams, name: string, side: Side, maySki
   return policies.policy(name, { side, isImport: false, maySkipBgpLists: maySkip }, next);
 }
 
-/** A family whose policies see the whole routing table evaluates every match for every user. */
+/** Whether one of the uses may skip a match on communities or the AS path. None does where policies see the whole routing table. */
 function maySkipBgpLists({ family }: ConfigChange, uses: readonly InstancePath[]): boolean {
-  return family.exportsRoutingTable !== true && uses.some((path) => !IN_SESSION.test(formatInstancePath(path)));
+  const hasBgpRoutes = (use: string): boolean =>
+    (IN_SESSION.test(use) || OF_BGP_ROUTES.test(use)) && !use.includes("default-originate");
+  return family.exportsRoutingTable !== true && !uses.map(formatInstancePath).every(hasBgpRoutes);
 }
 
 function sessionUsers(

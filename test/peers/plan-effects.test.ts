@@ -39,9 +39,14 @@ describePeer("effects of edits on iosxe", missing, () => {
     expect(await messages([], { [vlan]: 10 }, { [vlan]: 20 })).toEqual(["the VLANs of GigabitEthernet1 change"]);
   });
 
-  test("a match on communities is not modelled for the redistribution of static routes", async () => {
+  test.each([
+    [
+      "router/Cisco-IOS-XE-bgp:bgp[id='65001']/address-family/no-vrf/ipv4[af-name='unicast']/ipv4-unicast/redistribute/static/default/route-map",
+      "the effect is unknown. Not modelled: the match on community list marked, which this use may skip",
+    ],
+    ["vrf/definition[name='A']/address-family/ipv4/import/map", "with community 65001:1"],
+  ])("a match on communities, for %s", async (use, finding) => {
     const schema = await compileSet({ paths, implement: RESOURCE_MODULES.iosxe });
-    const family = `${native}/router/Cisco-IOS-XE-bgp:bgp[id='65001']/address-family/no-vrf/ipv4[af-name='unicast']`;
     const tree = async (...statements: object[]) => {
       const lab = new ResourceLab(schema);
       await lab.put([
@@ -50,15 +55,13 @@ describePeer("effects of edits on iosxe", missing, () => {
         resource("BGP", "bgp", { asn: 65001 }),
       ]);
       lab.forgetServices();
-      await lab.configure({ [`${family}/ipv4-unicast/redistribute/static/default/route-map`]: "own" });
+      await lab.configure({ [`${native}/${use}`]: "own" });
       return lab.tree();
     };
     const marked = { name: "10", match: { communityList: "marked" }, action: "reject" };
     const rest = { name: "20", action: "accept" };
     const { effects } = changeOf(await tree(rest), await tree(marked, rest));
-    expect(effects.map(({ filter }) => filter?.findings)).toEqual([
-      ["the effect is unknown. Not modelled: the match on community list marked outside a BGP session"],
-    ]);
+    expect(effects.map(({ filter }) => filter?.findings[0])).toEqual([expect.stringContaining(finding)]);
   });
 
   test("a prefix list that a policy names is detached elsewhere", async () => {

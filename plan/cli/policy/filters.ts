@@ -11,7 +11,7 @@ export interface LineMeaning {
   rule(part: FilterPart, line: PolicyLine): Diagram;
   /** The routes that a `match` line of a map matches. */
   match(line: PolicyLine, filters: Filters): Diagram;
-  /** The routes that a `match` line rejects by itself, whatever the rest of its entry says. */
+  /** The routes that a `match` line rejects by itself, whatever the rest of its entry says. BLOCK is the empty set. */
   rejected(line: PolicyLine): Diagram;
   /** Passes every route, with the `set` lines of one entry. */
   settings(lines: readonly PolicyLine[], filters: Filters): Diagram;

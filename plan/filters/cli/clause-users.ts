@@ -14,12 +14,9 @@ const BGP_VALUE = /^(?:local-preference|origin|rpki) /u;
 const ANY = /^/u;
 const ROUTER = /^router /u;
 const REDISTRIBUTION = /^router .* (?:redistribute|distribute-list) /u;
-/** The lines of IOS and EOS whose routes come from BGP's table. */
-const BGP_ROUTES = [
-  /^router bgp (?!.* (?:redistribute|network|default-originate) )/u,
-  /^router .* redistribute bgp /u,
-  /^(?:ip )?vrf .* (?:import|export) /u,
-];
+/** The lines of IOS and EOS whose routes come from BGP's table: inside the BGP process, and anywhere. */
+const WITHIN_BGP = /^router bgp (?!.* (?:redistribute|network|default-originate) )/u;
+const BGP_ROUTES = [WITHIN_BGP, /^(?:ipv6 )?router .* redistribute bgp /u, /^(?:ip )?vrf .* (?:import|export) /u];
 
 const BGPD = /^router bgp /u;
 const ZEBRA = /(?:^|> )ip(?:v6)? (?:protocol|nht|import-table) /u;
@@ -39,7 +36,7 @@ const ROWS: Readonly<Record<Platform, readonly Row[]>> = {
   ios: [
     [ADDRESS, [ANY]],
     [BGP_LIST, BGP_ROUTES],
-    [BGP_VALUE, BGP_ROUTES],
+    [BGP_VALUE, [WITHIN_BGP]],
     [/^metric /u, [ROUTER]],
     [/^(?:tag|source-protocol|route-type) /u, [REDISTRIBUTION]],
     [/^interface /u, [REDISTRIBUTION, /^ip nat /u]],
@@ -47,7 +44,7 @@ const ROWS: Readonly<Record<Platform, readonly Row[]>> = {
   eos: [
     [ADDRESS, [ANY]],
     [BGP_LIST, BGP_ROUTES],
-    [BGP_VALUE, BGP_ROUTES],
+    [BGP_VALUE, [WITHIN_BGP]],
     [/^(?:metric|source-protocol|route-type) /u, [ROUTER]],
     [/^(?:tag|interface) /u, [REDISTRIBUTION]],
   ],

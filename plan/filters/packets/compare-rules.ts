@@ -15,7 +15,7 @@ import type { IpVersion } from "../fields.ts";
 import type { Difference } from "../filter-change.ts";
 import { union } from "../sets.ts";
 import { packetInputs } from "./describe-packets.ts";
-import { type PacketRule, firstMatch, mayOverlap, packetsOf } from "./packet-rules.ts";
+import { type PacketRule, firstVerdict, mayOverlap, packetsOf } from "./packet-rules.ts";
 
 /** With more changed rules, the search for overlaps costs more than it saves. */
 const FEW_CHANGES = 100;
@@ -38,7 +38,7 @@ export function compareRules(
     const scope = union(diagrams, sets);
     const inScope = (rule: PacketRule): Diagram => diagrams.series(packetsOf(conditions, rule), scope);
     const diagramOf = (rules: readonly PacketRule[]): Diagram =>
-      firstMatch(diagrams, rules.slice(start).filter(matters), inScope) ?? NO_MATCH;
+      firstVerdict(diagrams, rules.slice(start).filter(matters), inScope) ?? NO_MATCH;
     const decided = union(diagrams, old.slice(0, start).filter(matters).map(inScope));
     return { before: diagramOf(old), after: diagramOf(next), inputs: packetInputs(conditions, version), decided };
   });

@@ -79,11 +79,11 @@ export function packetsOf(conditions: Conditions, rule: PacketRule): Diagram {
 
 /** The list ends with a rule for all packets. */
 export function permittedPackets(conditions: Conditions, rules: readonly PacketRule[]): Diagram {
-  return firstMatch(conditions.diagrams, rules, (rule) => packetsOf(conditions, rule)) ?? BLOCK;
+  return firstVerdict(conditions.diagrams, rules, (rule) => packetsOf(conditions, rule)) ?? BLOCK;
 }
 
 /** The verdict of the first rule that matches a packet. Undefined if there are no rules. */
-export function firstMatch(
+export function firstVerdict(
   diagrams: Diagrams,
   rules: readonly PacketRule[],
   matchedBy: (rule: PacketRule) => Diagram,

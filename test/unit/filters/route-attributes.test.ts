@@ -124,6 +124,7 @@ test.each([
     "match source-protocol static",
     "router bgp 1\n address-family ipv4 unicast\n  redistribute static route-map M\n",
   ],
+  ["cisco-ios-cli", "match local-preference 50", "router ospf 1\n redistribute bgp 1 subnets route-map M\n"],
   ["frr", "match local-preference 50", "router ospf\n redistribute bgp route-map M\n"],
   [
     "cisco-ios-cli",
@@ -159,6 +160,7 @@ describe("a match on a list", () => {
 
   test.each([
     ["cisco-ios-cli", "match community L", "router ospf 1\n redistribute bgp 1 subnets route-map M\n"],
+    ["cisco-ios-cli", "match community L", "ipv6 router ospf 1\n redistribute bgp 1 route-map M\n"],
     ["cisco-ios-cli", "match community L", "vrf definition A\n address-family ipv4\n  import map M\n"],
     ["frr", "match ip address prefix-list L", "router ospf\n redistribute static route-map M\n"],
     ["frr", "match ipv6 address prefix-list L", "router ospf6\n redistribute static route-map M\n"],
