@@ -5,7 +5,7 @@
 
 x-server: &server
   environment:
-    TENURE_POSTGRES_URL: postgres://tenure:${TENURE_POSTGRES_PASSWORD:?see docs/install.md}@postgres:5432/tenure
+    TENURE_POSTGRES_URL: postgres://tenure:${TENURE_POSTGRES_PASSWORD:?see docs/install.md}@postgres:5432/tenure?sslmode=disable
   networks: [database, default]
   depends_on:
     tenure-database: { condition: service_completed_successfully }

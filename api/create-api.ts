@@ -1,7 +1,6 @@
 /** The HTTP server for the CLI, the console, other programs and the workers. Its handlers call `server/`. */
 import Fastify, { type FastifyInstance } from "fastify";
 import type { ApiErrorBody } from "../contract/api/common.ts";
-import type { EarlierCli } from "../contract/plan-reader.ts";
 import { internalErrorText } from "../server/intent/defects/compute.ts";
 import { errorAnswer } from "../server/base/request-error.ts";
 import type { RequestContext } from "../server/inventory/request-context.ts";
@@ -23,6 +22,7 @@ import { type WorkerOptions, addWorkerRoutes } from "./workers/routes.ts";
 import { addPlanRoutes } from "./plans/routes.ts";
 import { addQueryRoutes } from "./queries/routes.ts";
 import { type SourceOptions, addSourceRoutes } from "./sources/routes.ts";
+import { addLinkRoutes } from "./links/routes.ts";
 import { addPortRoutes } from "./ports/routes.ts";
 import { addPullRoutes } from "./pulls/routes.ts";
 import { addServiceRoutes } from "./services/routes.ts";
@@ -32,6 +32,7 @@ import { auditRequests } from "./identity/audit-requests.ts";
 import { answerBadHttp, answerBadUrl } from "./http/malformed-requests.ts";
 import { gateOnGraph } from "./http/graph-gate.ts";
 import { gateOnClaim } from "./http/leader-gate.ts";
+import { gateOnRelease } from "./http/release-gate.ts";
 import { addVersionHeader } from "./http/version-header.ts";
 import { gateOnLoss } from "./http/loss-gate.ts";
 import { openApiDocument } from "./http/openapi.ts";
@@ -39,23 +40,24 @@ import { checkReplies } from "./http/check-replies.ts";
 import { requireDeclarations, route } from "./http/route.ts";
 import { variable } from "../runtime/environment.ts";
 import { addIdentity } from "./identity/routes.ts";
-import { type Subject, redactedReply } from "../server/integrations/agents/redact-reply.ts";
+import { type Subject, shownReply } from "../server/integrations/agents/redact-reply.ts";
 import { addCredentialRoutes } from "./credentials/routes.ts";
 import { addChangeRoutes } from "./changes/routes.ts";
 import { gateOnSpace } from "./http/space-gate.ts";
 import { addTimeDoubtHeader } from "./history/time-doubt.ts";
 import { CiService } from "../server/integrations/ci/ci-service.ts";
 import { INPUT_LIMITS } from "../model/input-limits.ts";
+import { RequestOutcomes } from "../server/operations/system/request-outcomes.ts";
+import type { MaintenanceOptions } from "../server/operations/history/maintenance.ts";
 import { addTimeZone } from "./http/time-zone.ts";
 
-export interface ApiOptions extends SourceOptions, SystemOptions, WorkerOptions, ComplianceOptions {
+export interface ApiOptions extends SourceOptions, SystemOptions, WorkerOptions, ComplianceOptions, MaintenanceOptions {
   readonly context: RequestContext;
   /** The local token, which clients read from the data directory. */
   readonly token: string;
   /** Accepted on the routes for workers only. */
   readonly workerToken?: string | undefined;
   readonly auth?: AuthSettings;
-  readonly earlierCli?: EarlierCli | undefined;
 }
 
 const MAX_BODY_BYTES = INPUT_LIMITS.load.bytes;
@@ -122,40 +124,45 @@ export function createApi(options: ApiOptions): FastifyInstance {
   });
   addVersionHeader(app, version);
   addTimeZone(app, context.timeZone);
-  app.decorate("earlierCli", options.earlierCli);
   requireDeclarations(app);
   if (variable("TENURE_CHECK_REPLIES") === "1") checkReplies(app);
   gateOnClaim(app, store.claim);
+  gateOnRelease(app, context);
   addIdentity(app, store, options, context.timeZone);
-  auditRequests(app, store.audit, logger);
+  const outcomes = new RequestOutcomes(context);
+  auditRequests(app, store.audit, outcomes, logger);
   gateOnGraph(app, store);
   gateOnLoss(app, store);
   guardScopes(app, context, options);
   gateOnSpace(app, store);
-  app.addHook("preSerialization", async ({ caller, params }, { statusCode }, payload) =>
-    caller?.agent === undefined || statusCode >= 400
+  app.addHook("preSerialization", async ({ caller, params, routeOptions }, { statusCode }, payload) =>
+    caller === undefined || statusCode >= 400
       ? payload
-      : await redactedReply(context, payload, params as Subject),
+      : await shownReply(context, caller.agent !== undefined, payload, {
+          ...(params as Subject),
+          route: routeOptions.url,
+        }),
   );
   let openApi: Promise<Record<string, unknown>> | undefined;
   route(app, "GET /v1/openapi.json", () => (openApi ??= openApiDocument(version)));
   addTimeDoubtHeader(app, store);
   addPolicyRoutes(app, context.policies);
   const ci = new CiService(context);
-  const origins = addCiRoutes(app, context, ci);
+  const origins = addCiRoutes(app, context, ci, outcomes);
   addSystemRoutes(app, context, origins, options);
   addDeviceRoutes(app, context, options);
   addCredentialRoutes(app, context);
   addServiceRoutes(app, context);
   addPortRoutes(app, context);
+  addLinkRoutes(app, context);
   addPullRoutes(app, context);
   addComplianceRoutes(app, context, options);
   addChangeRoutes(app, context);
-  addSourceRoutes(app, context, options);
+  addSourceRoutes(app, context, outcomes, options);
   addPlanRoutes(app, context, ci);
   addFreezeRoutes(app, context);
   addCalendarRoutes(app, context);
-  addHistoryRoutes(app, context, logger);
+  addHistoryRoutes(app, context, outcomes, options);
   addRunningRoutes(app, context);
   addReportRoutes(app, context);
   addImpactRoutes(app, context);

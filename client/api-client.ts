@@ -17,7 +17,8 @@ import { type HttpResponse, httpRequest } from "./remote/http-request.ts";
 import { packageVersion } from "../runtime/package-version.ts";
 
 export interface SeenReply {
-  reply?: { readonly version: string | undefined };
+  /** The server's release. */
+  version?: string | undefined;
   /** The server's setting `timeZone`. */
   timeZone?: string | undefined;
   /** Why `--at` may have selected the wrong revision. */
@@ -72,7 +73,7 @@ export function httpTransport({ actor, agent, seen = {}, ...server }: ApiClientO
     } catch (error) {
       throw unreachable(server, access.addresses.join(" or "), error);
     }
-    seen.reply = { version: response.headers[VERSION_HEADER]?.toString() };
+    seen.version = response.headers[VERSION_HEADER]?.toString();
     seen.timeZone = response.headers[TIME_ZONE_HEADER]?.toString();
     seen.timeDoubt ??= response.headers[TIME_DOUBT_HEADER]?.toString();
     if (response.status === 401) throw new CliError(await withLogoutAdvice(server, await errorBody(response)));

@@ -142,6 +142,11 @@ export class TreeAssembler {
     return undefined;
   }
 
+  /** Whether its value makes this key a secret, as a URL with a password does. */
+  isSecretKey(schema: LeafSchema | LeafListSchema, text: string): boolean {
+    return schema.kind === "leaf" && schema.isKey && this.#options.scope?.isSecret(schema, text) === true;
+  }
+
   /** `valueOf` for a leaf or leaf-list entry. An invalid key makes its whole entry unmanaged. */
   leafValue(
     parent: OpenParent,
@@ -156,6 +161,13 @@ export class TreeAssembler {
       this.#log.unmanaged("invalid-value", { message: "the account may not read secrets", place });
       return undefined;
     }
+    if (this.isSecretKey(schema, text)) {
+      // A key is part of every path below it, and cannot be encrypted.
+      (parent.invalidKeys ??= new Map()).set(schema.name, "?");
+      this.#log.unmanaged("invalid-value", { message: `the list key ${schema.name} holds a secret`, place: parent });
+      this.#log.keep({ place: parent }, text);
+      return undefined;
+    }
     if (result.kind === "ok" || scope === undefined) return this.valueOf(result, () => place, mark);
     const [first] = result.diagnostics;
     const message = text.includes(UNREADABLE)
@@ -164,12 +176,12 @@ export class TreeAssembler {
     if (!this.tolerates("invalid-value")) {
       const redacted = { ...result, diagnostics: result.diagnostics.map((each) => ({ ...each, message })) };
       return this.valueOf<Value>(
-        scope.isSecret(schema) || text.includes(UNREADABLE) ? redacted : result,
+        scope.isSecret(schema, text) || text.includes(UNREADABLE) ? redacted : result,
         () => place,
         mark,
       );
     }
-    const value = scope.isSecret(schema) ? "?" : text.slice(0, MAX_SHOWN_KEY);
+    const value = scope.isSecret(schema, text) ? "?" : text.slice(0, MAX_SHOWN_KEY);
     if (schema.kind === "leaf-list") {
       place = { parent, segment: { kind: "leaf-list-entry", module: schema.module, name: schema.name, value } };
     } else if (schema.isKey) {

@@ -15,7 +15,7 @@ export interface ReadScope {
   readonly tolerated: ReadonlySet<UnmanagedReason>;
   /** Why the instances of a schema node are not read at all. */
   readonly exclusionOf: (node: DataSchemaNode) => Omit<UnmanagedNode, "path"> | undefined;
-  readonly isSecret: (node: DataSchemaNode) => boolean;
+  readonly isSecret: (node: DataSchemaNode, text?: string) => boolean;
 }
 
 /** Both lists are present only after a read with a `ReadScope`. */

@@ -1,5 +1,8 @@
 /** How the CLI and the console name a change and the people behind it. */
+import type { AuditEntry } from "./api/identity/views.ts";
 import type { CommitLink, PutCommit } from "./commit.ts";
+import { UNVERIFIED, isVerified } from "./decision-source.ts";
+import type { PlanOptions } from "./workflows.ts";
 import type { PlanCaption } from "./workflows/apply-report.ts";
 
 interface People {
@@ -22,13 +25,38 @@ export function shownTitle(plan: { readonly title: string; readonly commit?: Com
   return plan.commit?.pullRequest?.title ?? plan.title;
 }
 
+/** The title that Temporal's UI may show. */
+export function givenTitle({
+  title,
+  isTitleDerived,
+}: Pick<PlanOptions, "title" | "isTitleDerived">): string | undefined {
+  return isTitleDerived ? undefined : title;
+}
+
 export function planCaption(
   actor: string,
-  { title, agent }: { readonly title?: string | undefined; readonly agent?: string | undefined },
+  options: Pick<PlanOptions, "title" | "isTitleDerived" | "agent">,
   commit: PutCommit | undefined,
 ): PlanCaption {
   const requestedBy = requester(commit?.link, commit?.authors);
-  return { title: commit?.link.pullRequest?.title ?? title, author: peopleText(actor, { requestedBy, agent }) };
+  const title = commit?.link.pullRequest?.title ?? givenTitle(options);
+  return { title, author: peopleText(actor, { requestedBy, agent: options.agent }) };
+}
+
+/** Marks an approver whose name Tenure did not verify. */
+export function auditActor({ actor, action, result, credential }: AuditEntry): string | undefined {
+  const isMarked = actor !== undefined && action === "plan.approve" && result === "ok" && !isVerified({ credential });
+  return isMarked ? `${actor} ${UNVERIFIED}` : actor;
+}
+
+/** An audit entry's title, ticket and reason. */
+export function entryText({
+  title,
+  ticket,
+  detail,
+}: Pick<AuditEntry, "title" | "ticket" | "detail">): string | undefined {
+  const change = [title, ticket && `(${ticket})`].filter(Boolean).join(" ");
+  return [change, detail].filter(Boolean).join(": ") || undefined;
 }
 
 /** A revision's `why`, after the title of its pull request. */

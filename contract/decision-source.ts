@@ -5,6 +5,9 @@ export const CREDENTIAL_KINDS = ["token", "session", "local", "review"] as const
 export const LOCAL_ISSUER = "(local)";
 export const OIDC_ISSUER = "(oidc)";
 
+/** The actor of a refused request whose name nobody authenticated, and the mark of such an approver. */
+export const UNVERIFIED = "(unverified)";
+
 export interface DecisionCredential {
   /** `local`: the token in the data directory. `review`: a review of a pull request. */
   readonly kind: (typeof CREDENTIAL_KINDS)[number];
@@ -14,11 +17,16 @@ export interface DecisionCredential {
   readonly issuers?: readonly string[] | undefined;
 }
 
-/** Absent in decisions of earlier releases, and in those of a plain Temporal client. */
+/** Absent in decisions of earlier releases. */
 export interface DecisionSource {
   readonly credential?: DecisionCredential | undefined;
   /** The caller's IP address. */
   readonly address?: string | undefined;
+}
+
+/** False if the name was only stated, as it is while there are no users, or if no credential is recorded. */
+export function isVerified({ credential }: DecisionSource): boolean {
+  return credential?.kind === "review" || credential?.id !== undefined;
 }
 
 export function sourceOf({ credential, address }: DecisionSource): DecisionSource {

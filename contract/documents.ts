@@ -5,6 +5,7 @@ import type { UnchangedServices } from "../plan/documents/plan-document.ts";
 import type { AssignedCheck } from "../analysis/health/plan-checks.ts";
 import type { DiagnosticSeverity } from "../model/diagnostic.ts";
 import type { Item } from "../model/item.ts";
+import type { UnmanagedFingerprint } from "../plan/device/scope/unmanaged-changes.ts";
 import type { ScopeReport } from "../plan/device/scope/scope-report.ts";
 import type { PlannedDefinition, PlannedInstance, PlannedUpgrade } from "../plan/documents/plan-document.ts";
 import type { PutDirectories, PutNotes } from "../plan/documents/difference.ts";
@@ -37,6 +38,8 @@ export interface ObservationDocument {
 export interface ScopeDocument {
   readonly format: "tenure-scope/1";
   readonly report: ScopeReport;
+  /** Absent without unmanaged nodes, and before 0.31.0. */
+  readonly fingerprints?: readonly UnmanagedFingerprint[];
 }
 
 /** Files of one submission, as the client sent them. */

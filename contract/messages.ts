@@ -1,6 +1,6 @@
 /**
  * Names and arguments of updates, signals and queries of `planAndApply` and `applyTransaction`. An update and a signal
- * share the name `approve`: one code path serves the API and a plain Temporal client.
+ * share the name `approve`: one code path serves the API and a plain Temporal client with a proof.
  */
 import type { DeviceOutcome, PlanState } from "./plan-state.ts";
 import type { DecisionSource } from "./decision-source.ts";
@@ -32,6 +32,11 @@ export interface ApproveArgs extends DecisionSource {
   readonly isCarried?: true | undefined;
   /** How long to wait for paused or unreachable devices before preflight. */
   readonly waitForDevicesMs?: number | undefined;
+}
+
+/** The approval signal as a plain Temporal client sends it. The workflow gets the `ApproveArgs` in its proof. */
+export interface ApprovalSignal extends Pick<ApproveArgs, "digest" | "approver" | "hold"> {
+  readonly proof: string;
 }
 
 export interface DecisionArgs extends DecisionSource {

@@ -79,6 +79,8 @@ export interface DeviceOutcome {
   readonly transaction?: string | undefined;
   /** Operational state before and after, of the device and of witnesses. Only the journal has it. */
   readonly state?: readonly StateReport[] | undefined;
+  /** Digest of the state that the other health checks compare with. Only the journal has it. */
+  readonly baseline?: string | undefined;
   /** Of a device test. */
   readonly test?: TestReport | undefined;
 }

@@ -17,6 +17,8 @@ export interface PlannedDevices {
   readonly accepted: List<AcceptedSection>;
   /** Absent: none. */
   readonly routes?: List<ListedRoutes> | undefined;
+  /** The digests of LinkDocuments. Absent: none. */
+  readonly links?: List<string> | undefined;
   /** A path of the plan's scope that exists on no device and in no desired configuration. */
   readonly emptyPath: string | undefined;
 }
@@ -24,6 +26,7 @@ export interface PlannedDevices {
 export function groupPlanned(planned: readonly PlannedDevice[], paths: readonly string[]): PlannedDevices {
   const read = planned.filter((each) => "section" in each);
   const listed = read.flatMap(({ section, routes }) => (routes === undefined ? [] : [{ section, routes }]));
+  const links = read.flatMap((each) => each.links ?? []);
   return {
     sections: read.map(({ device, section, operations }) => ({ device, section, operations })),
     unreachable: planned.filter((each) => "message" in each),
@@ -31,6 +34,7 @@ export function groupPlanned(planned: readonly PlannedDevice[], paths: readonly 
       accepted === undefined ? [] : [{ device, section, observation, accepted }],
     ),
     ...(listed.length > 0 && { routes: listed }),
+    ...(links.length > 0 && { links }),
     emptyPath: paths.find((path) => read.every(({ emptyPaths }) => emptyPaths?.includes(path))),
   };
 }
@@ -57,4 +61,6 @@ export interface PlannedSection {
   readonly accepted?: string;
   /** The digest of an AffectedRoutes. It is no part of the section, because routes change by themselves. */
   readonly routes?: string;
+  /** The digest of a LinkDocument. It has state too. */
+  readonly links?: string;
 }

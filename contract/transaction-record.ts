@@ -67,6 +67,8 @@ export interface DeviceFacts {
   readonly baseline?: string;
   /** Its state tables before and after, as far as they are read. */
   readonly stateReport?: StateReport;
+  /** The number of the latest reads of its checks, in a row, that got no answer or lacked a table. */
+  readonly failedReads?: number;
   readonly warnings?: readonly string[];
   /** Why the device failed before the decision. Empty: a later attempt succeeded. */
   readonly failure?: string;
@@ -129,8 +131,10 @@ export interface ReportedFacts extends Partial<DeviceFacts> {
   readonly sessions?: SessionReport;
 }
 
+/** `withheld`: the device has drift that nobody approved, so no save was sent. */
 export type SaveResult =
-  { readonly kind: "saved" } | { readonly kind: "failed" | "disabled" | "unsupported"; readonly message: string };
+  | { readonly kind: "saved" }
+  | { readonly kind: "failed" | "withheld" | "disabled" | "unsupported"; readonly message: string };
 
 export interface DeviceProgress extends TransactionDevice, DeviceFacts {
   readonly commitClass: CommitClass;

@@ -8,7 +8,6 @@ import type { RolloutRequest } from "../plan/rollout/rollout.ts";
 import type { TestTerms } from "../plan/device-test/terms.ts";
 import type { StepLink } from "../plan/procedure/steps.ts";
 import type { PutCommit } from "./commit.ts";
-import type { PlanReader } from "./plan-reader.ts";
 import type { RequestedWindow } from "../plan/approval/requested-window.ts";
 
 /** Names under which workflows are registered. */
@@ -71,8 +70,13 @@ export function attemptId({
   return retry === undefined ? plan : `${plan}/${retry.id}`;
 }
 
-/** What a change is made of. */
-export type Submission =
+/** What a change is made of. Its plan stores it, and every later plan of the change compiles it again. */
+export type Submission = SubmissionContent & {
+  /** `auth.secretRefs` applies even without users, because a browser asked. */
+  readonly limitsSecretRefs?: true | undefined;
+};
+
+type SubmissionContent =
   /** Digest of a SubmissionDocument. With `adopt`, it is refused if a device would change. */
   | { readonly kind: "put"; readonly document: string; readonly adopt?: true; readonly commit?: PutCommit | undefined }
   /** With `keep`, the service's configuration stays. */
@@ -93,10 +97,16 @@ export interface PlanLabel {
   readonly comment?: string | undefined;
 }
 
-export interface PlanOptions extends CheckOptions, PlanLabel, PlanReader {
+export interface PlanOptions extends CheckOptions, PlanLabel {
+  /** Tenure made the title, which may quote configuration. */
+  readonly isTitleDerived?: true | undefined;
   readonly policy: TransactionPolicy;
   readonly includeDrift: "include" | "leave";
   readonly unrelated: "refuse" | "allow";
+  /** The default state check. `way-back`: the plan undoes another. Absent in the requests of releases up to 0.30, which have none. */
+  readonly stateCheck?: "run" | "skip" | "way-back" | undefined;
+  /** A later step of its procedure reverts it. */
+  readonly isDrain?: true | undefined;
   /** Permits management-path operations on devices without automatic rollback. */
   readonly managementPath?: "allow" | undefined;
   /** Allows CLI lines without a known undo on a `direct` device. */
@@ -148,8 +158,6 @@ export interface ChangeServiceInput {
   readonly actor: string;
   /** The actor's roles, if they are limited to selectors. */
   readonly scope?: readonly ScopedRole[] | undefined;
-  /** `auth.secretRefs` applies even without users, because a browser asks. */
-  readonly limitsSecretRefs?: boolean | undefined;
   readonly mode: "plan" | "preview" | "record";
   readonly options: PlanOptions;
   /** Undefined: `DEFAULT_TIMING`. */

@@ -14,4 +14,4 @@ TENURE_WORKER_TOKEN=$(hex)
 TENURE_SECRET_KEYS=$(head -c 32 /dev/urandom | base64)
 LAB_PASSWORD=$(hex)
 EOF
-echo "Created .env. Keep a copy: backups do not contain TENURE_SECRET_KEYS."
+echo "Created .env. Keep a copy: without a recovery key, backups do not contain TENURE_SECRET_KEYS."

@@ -11,8 +11,22 @@ export type LeftAlone = Extract<Finding, { kind: "left-alone" }>;
 
 /** A difference that is no operation until somebody says which side is right. */
 export function isUndecided(finding: Finding): boolean {
-  if (finding.kind === "unmanaged") return finding.effect === "differs";
+  if (finding.kind === "unmanaged") return finding.effect === "differs" || finding.effect === "changed";
   return finding.kind === "left-alone" && (finding.reason === "secret-changed" || finding.reason === "needed");
+}
+
+/** A desired secret whose key is missing or lost. The device may have any other. */
+export function isUncompared(finding: Finding): boolean {
+  return finding.kind === "unverifiable" && finding.reason === "secret-key";
+}
+
+export function uncomparedText(device: string): string {
+  return `a secret was not compared, because it is encrypted with another key. If that key is lost, run: tenure import ${device} --overwrite-desired`;
+}
+
+/** No plan corrects or accepts it; an import accepts it. */
+export function isUnmanagedChange(finding: Finding): boolean {
+  return finding.kind === "unmanaged" && finding.effect === "changed";
 }
 
 /** The paths a finding is about, for sorting and for the text form. */
@@ -38,6 +52,11 @@ export function isUnrelatedDrift(
   finding: Finding,
 ): finding is Extract<Finding, { readonly kind: "drift" }> & { readonly scope: "unrelated" } {
   return finding.kind === "drift" && finding.scope === "unrelated";
+}
+
+/** An out-of-band change that the device still has after the plan. */
+export function isKeptDrift(finding: Finding): boolean {
+  return (isUnrelatedDrift(finding) && finding.undoes === undefined) || isUndecided(finding);
 }
 
 /** As `undoes` of drift: the device has the value of another plan, which the goal that it is compared with lacks. */

@@ -3,7 +3,7 @@
  * the paths through which Tenure itself reaches the device, and what the profile says about its kind of device.
  */
 import type { InstancePath } from "../model/path.ts";
-import { type DataNode, hasChildren } from "../model/tree.ts";
+import { type DataNode, hasChildren, segmentOf } from "../model/tree.ts";
 import {
   type ImpactClass,
   type Operation,
@@ -19,6 +19,8 @@ export interface ImpactRules {
   readonly managementPaths: readonly InstancePath[];
   /** Schema paths whose change resets sessions (routing adjacencies, logins). */
   readonly sessionReset: ReadonlySet<string>;
+  /** Nothing at or below these nodes has a session to reset. */
+  readonly newPeers?: readonly InstancePath[] | undefined;
   /** Schema paths whose change touches the whole device (its name, its forwarding mode). */
   readonly wholeDevice: ReadonlySet<string>;
 }
@@ -31,13 +33,15 @@ export interface ImpactRules {
 export function classifyOperations(operations: readonly Operation[], rules: ImpactRules): readonly Operation[] {
   const management = new PathIndex<"management">();
   for (const path of rules.managementPaths) management.add(path, "management");
+  const newPeers = new PathIndex<true>();
+  for (const path of rules.newPeers ?? []) newPeers.add(path, true);
   return operations.map((operation) => {
     const isOnTheWay = pathsOf(operation).some((path) => management.overlaps(path));
-    return { ...operation, impact: isOnTheWay ? "management-path" : classOf(operation, rules) };
+    return { ...operation, impact: isOnTheWay ? "management-path" : classOf(operation, rules, newPeers) };
   });
 }
 
-function classOf(operation: Operation, rules: ImpactRules): ImpactClass {
+function classOf(operation: Operation, rules: ImpactRules, newPeers: PathIndex<true>): ImpactClass {
   const implied = impliedDeletes(operation);
   const node = operationNode(operation);
   const touches = (schemaPaths: ReadonlySet<string>): boolean =>
@@ -47,8 +51,27 @@ function classOf(operation: Operation, rules: ImpactRules): ImpactClass {
       implied.some((gone) => subtreeTouches(gone.before, schemaPaths)));
   const isTop = operation.op === "delete" && operation.before.kind === "container" && operation.path.length === 1;
   if (isTop || touches(rules.wholeDevice)) return "whole-device";
-  if (touches(rules.sessionReset)) return "session-reset";
+  const isOnlyNew = (): boolean =>
+    operation.op === "create" &&
+    implied.length === 0 &&
+    resetsOnlyNewPeers(operation.path, operation.after, rules.sessionReset, newPeers);
+  if (touches(rules.sessionReset) && !isOnlyNew()) return "session-reset";
   return operation.op === "delete" || implied.length > 0 ? "delete" : "ordinary";
+}
+
+/** A new block, such as an address family, may hold both new peers and other settings. */
+function resetsOnlyNewPeers(
+  path: InstancePath,
+  node: DataNode,
+  resets: ReadonlySet<string>,
+  newPeers: PathIndex<true>,
+): boolean {
+  if (newPeers.atOrAbove(path).length > 0) return true;
+  if (pathTouches(path, resets)) return false;
+  if (!hasChildren(node) || !newPeers.overlaps(path)) return !subtreeTouches(node, resets);
+  return node.children
+    .values()
+    .every((child) => resetsOnlyNewPeers([...path, segmentOf(child)], child, resets, newPeers));
 }
 
 /** The classes that occur, strongest first, each with how often. */

@@ -22,6 +22,8 @@ export interface ManagementAccess {
   /** The worker's end of the session, if it is known. */
   readonly localAddress?: string | undefined;
   readonly user: string;
+  /** No rollback timer would end a lock-out, so routing sessions and control-plane filters count too. */
+  readonly lacksTimer?: boolean | undefined;
 }
 
 export interface ManagementHints {

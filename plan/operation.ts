@@ -29,8 +29,8 @@ export type CountedClass = (typeof COUNTED_CLASSES)[number];
 export const EFFECT_CLASSES = ["unknown-effects", "opens-filter"] as const;
 export type EffectClass = (typeof EFFECT_CLASSES)[number];
 
-/** The classes that a policy can match. */
-export const POLICY_CLASSES = [...COUNTED_CLASSES, ...EFFECT_CLASSES] as const;
+/** The classes that a policy can match. A device has `no-check` if the request turns off its state check. */
+export const POLICY_CLASSES = [...COUNTED_CLASSES, ...EFFECT_CLASSES, "no-check"] as const;
 export type PolicyClass = (typeof POLICY_CLASSES)[number];
 
 /**

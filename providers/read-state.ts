@@ -48,7 +48,7 @@ export function stateReadOptions(profile: DeviceProfile): ReadDataOptions {
     scope: {
       tolerated: new Set(UNMANAGED_REASONS),
       exclusionOf: () => undefined,
-      isSecret: (node) => isStateSecret(profile, node),
+      isSecret: (node, text) => isStateSecret(profile, node, text),
     },
   };
 }

@@ -50,6 +50,8 @@ export interface Found<Spec = unknown> {
   readonly filters?: readonly RouteFilter[];
   /** The same with the VPN families. `peerDocuments` adds it. */
   readonly allFilters?: readonly RouteFilter<AddressFamily>[];
+  /** Only for an ACL: no entry stands for its `otherwise`, so a platform's implicit entries apply. */
+  readonly endsImplicitly?: true;
   /** Only for a BGPPeer. */
   readonly session?: PeerSession;
   /** The fields that `spec` may lack or understate for this object, each with the reason. */
@@ -206,6 +208,8 @@ export interface Capability<Spec = unknown> {
   /** The family's section of a document's `layout`. Every field is optional. */
   readonly layoutSchema?: z.ZodType;
   readonly status?: StatusReader;
+  /** Only for OSPF. `root` is that of the request that found the process. */
+  adjacencies?(process: Found<Spec>, root: ConfigNode): Adjacencies;
   /** Fields that no revision of the model can express, each with the reason. */
   readonly unsupported?: Readonly<Record<string, string>>;
   /** Like `unsupported`, but no device of the family has what the field means, so its absence is known. */
@@ -262,6 +266,8 @@ export interface ModelFamily {
    * matches paths without modules and keys. Default: the guess of the generic family.
    */
   readonly filterLists?: RegExp;
+  /** The lists and leafs that hold the addresses of interfaces, as paths without modules and keys. A step is a regular expression. */
+  readonly addressPaths?: readonly string[];
   /** Refuses what the device would not commit, although its modules allow it. A Native resource is not checked. */
   readonly refuseCommitFailures?: (change: MappedChange) => void;
   /** Matches the paths of supporting nodes without which the device commits no object. A notation cannot omit them. */
@@ -275,3 +281,18 @@ export interface ModelFamily {
 export function statusReaderOf(family: ModelFamily, kind: StatusKind): StatusReader | undefined {
   return family.kinds[kind]?.status;
 }
+
+/** The values in effect on an OSPF interface. One that is not known is undefined. */
+export interface AdjacencySettings {
+  readonly areaType?: "normal" | "stub" | "nssa" | undefined;
+  /** Seconds. */
+  readonly hello?: number | undefined;
+  readonly dead?: number | undefined;
+  readonly network?: string | undefined;
+  /** A key chain may hold keys of any type. */
+  readonly authentication?: "none" | "simple" | "md5" | "key chain" | undefined;
+  readonly ignoresMtu?: boolean | undefined;
+}
+
+/** By interface. */
+export type Adjacencies = ReadonlyMap<string, AdjacencySettings>;

@@ -44,12 +44,16 @@ export function subjectOf(kind: string, spec: unknown): StatusSubject {
 }
 
 /** Without `spec` if the family does not understand the object. */
-export function objectIn(
+export function objectIn(reading: Reading, kind: string, spec: unknown): ReturnType<typeof subjectIn> {
+  return subjectIn(reading, kind, subjectOf(kind, spec));
+}
+
+export function subjectIn(
   { found, unread }: Reading,
   kind: string,
-  spec: unknown,
+  subject: StatusSubject,
 ): (Partial<Found> & Partial<Unread>) | undefined {
-  const key = resourceKey(kind, spec);
+  const key = subjectKey(kind, subject);
   return found.get(key) ?? unread.find((each) => subjectKey(kind, each) === key);
 }
 

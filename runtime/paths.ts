@@ -19,6 +19,8 @@ export interface DataPaths {
   /** The versions of running configurations. */
   readonly running: string;
   readonly secretKeys: string;
+  /** The public half of the key to which a backup encrypts the secrets keys. */
+  readonly recoveryKey: string;
   readonly configFile: string;
   readonly driftWatches: string;
   /** The state and snapshot of each inventory source. */
@@ -58,6 +60,7 @@ export function dataPaths(folder: string): DataPaths {
     access: join(folder, "access"),
     running: join(folder, "running"),
     secretKeys: join(folder, "secret-keys"),
+    recoveryKey: join(folder, "recovery-key.pub"),
     configFile: join(folder, "config.yaml"),
     driftWatches: join(folder, "drift-watches.json"),
     sources: join(folder, "sources"),

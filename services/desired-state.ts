@@ -5,7 +5,7 @@
  */
 import type { DesiredItem, Item, Setter } from "../model/item.ts";
 import { type Value, sameText } from "../model/value.ts";
-import type { InstanceDetails } from "./instance-details.ts";
+import { type InstanceDetails, keepsExisting } from "./instance-details.ts";
 import type { PoolBasis } from "./pools/pool-types.ts";
 import type { ComplianceFindings } from "../plan/documents/compliance-findings.ts";
 import type { Exclusion } from "../model/exclusive-list.ts";
@@ -55,6 +55,8 @@ export interface ServiceLink {
   readonly kept?: true | undefined;
   /** The item existed before any service took it; kept on the link so that a removal plan can say so. */
   readonly existedBefore: ExistedBefore | undefined;
+  /** Its object existed before the service, and the node took the place of a setting that the object needs. */
+  readonly replaces?: true | undefined;
   /** True for ancestors that the rule had to create: owned, but asserted by no rule of its own. */
   readonly implied: boolean;
   /** If a nested definition yields it: the names of the definitions from the instance's own to that one. */
@@ -74,12 +76,16 @@ export interface ErasedLine {
 }
 
 /** With the `onRemove` of its instance. A node that `restore` keeps may get another value. */
-export function removalOf(
-  { onRemove, kept, existedBefore, rest }: ServiceLink,
-  details: InstanceDetails | undefined,
-): OnRemove {
+export function removalOf(link: ServiceLink, details: InstanceDetails | undefined): OnRemove {
+  if (keepsExisting(details) && isExisting(link)) return "keep";
+  const { onRemove, kept, existedBefore, rest } = link;
   const removal = details?.inputs?.onRemove;
   return kept || rest || removal === "keep" || (removal === "restore" && existedBefore) ? "keep" : onRemove;
+}
+
+/** The node is as it was before the service, or stands in for one that its object needs. */
+export function isExisting(link: ServiceLink): boolean {
+  return link.replaces === true || (link.existedBefore !== undefined && earlierValueOf(link) === undefined);
 }
 
 /** The earlier value that `onRemove: restore` gives the node, if that is another one. */
@@ -254,6 +260,8 @@ export interface ComplianceBasis {
   readonly counts: readonly { readonly rule: string; readonly count: number }[];
   /** The body reverts a partial plan or a fix, so an `error` does not refuse it. */
   readonly recovery?: true;
+  /** Set with an unknown finding since 0.31.0. Before, an `error` rule only warned of nodes that it could not read. */
+  readonly refusesUnread?: true;
 }
 
 /** One accepted change, whole: configuration, links, instances, definitions and status together. */

@@ -15,6 +15,12 @@ export interface InstanceDetails {
   /** A port edit created it, and no put of a directory has had its file since. A prune keeps it. */
   readonly unfiled?: { readonly splitFrom?: string | undefined } | undefined;
   readonly resources?: readonly DeviceResources[];
+  /** Its resources must ask for a wait, and for a peer without policies. Releases before 0.31 allowed both. */
+  readonly isGuarded?: true;
+  /** Its default removal leaves the nodes that existed before it. Services that releases before 0.31 created delete them. */
+  readonly keepsExisting?: true;
+  /** A browser without users wrote its document, so `auth.secretRefs` applies whoever compiles it. */
+  readonly limitsSecretRefs?: true;
   /** Of its parameters, or of the spec of a resource document. */
   readonly spellings?: Spellings;
   /** Absent in instances that were put before release 0.3. */
@@ -30,7 +36,7 @@ export interface InstanceDetails {
 /** What becomes of an instance's nodes when it leaves a device, if they are not deleted. */
 export type Removal = "keep" | "restore";
 
-/** The value of `onRemove` with which a resource deletes its whole object, even one that it adopted. */
+/** The value of `onRemove` with which a removal also deletes what existed before the service, and the whole object of a resource. */
 export const DELETE_OBJECT = "delete-object";
 
 /** `onRemove` as the document has it. */
@@ -38,6 +44,11 @@ export function writtenOnRemove(
   inputs: Pick<InstanceInputs, "onRemove" | "deletesObjects"> | undefined,
 ): Removal | typeof DELETE_OBJECT | undefined {
   return inputs?.deletesObjects === true ? DELETE_OBJECT : inputs?.onRemove;
+}
+
+/** Its removal deletes only what it created. */
+export function keepsExisting(details: InstanceDetails | undefined): boolean {
+  return details?.keepsExisting === true && writtenOnRemove(details.inputs) === undefined;
 }
 
 /** What an instance was compiled from, besides documents and parameters. */
@@ -132,6 +143,8 @@ export interface ResourceSummary {
   readonly bridge?: StatedBridge;
   /** Whether the object existed before the service. Releases before 0.6 did not record this. */
   readonly origin?: "created" | "adopted";
+  /** Its document says that the peer passes all routes. */
+  readonly allRoutes?: true;
   /** It was a spare port, so the notation of its document applies although it is adopted. */
   readonly wasSpare?: true;
 }

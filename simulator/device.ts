@@ -151,6 +151,7 @@ export class Device {
       () => this.#effective.at(this.#clock.now(), this.datastores.running),
       options.network,
       options.fixedState,
+      options.stateDelayMs,
     );
   }
 

@@ -1,12 +1,13 @@
 /** Starts the roles of one worker process: `graph` (the Tenure server), `devices`, `workflows`, or `all` three. */
-import { existsSync } from "node:fs";
 import { DefaultLogger, NativeConnection, Runtime, type Worker } from "@temporalio/worker";
 import type { Logger } from "pino";
-import type { WorkerSettings } from "../contract/api/workers/views.ts";
+import type { PayloadKey } from "../contract/temporal/payload-key.ts";
 import type { FileOperations } from "../graph/disk/files.ts";
 import type { ProviderRegistry } from "../providers/registry.ts";
 import { createLogger } from "../runtime/logging.ts";
 import { checkNamespace } from "../runtime/temporal/namespace.ts";
+import { encryptCalls } from "../runtime/temporal/payloads/client-calls.ts";
+import { PayloadCodec } from "../runtime/temporal/payloads/payload-codec.ts";
 import type { TemporalSettings } from "../runtime/temporal/settings.ts";
 import { withClient } from "../runtime/temporal/with-client.ts";
 import { readConfig } from "./settings/config.ts";
@@ -14,16 +15,23 @@ import { postgresSettings } from "./settings/postgres-settings.ts";
 import { type StandbyOptions, becomeLeader } from "./standby/become-leader.ts";
 import { LEADER_POLLS } from "./standby/leader-polls.ts";
 import { dataConverterPaths } from "./temporal/data-converter.ts";
+import { encryptTasks } from "./temporal/payloads/encrypt-tasks.ts";
 import { activityMetrics } from "./monitoring/activity-metrics.ts";
 import { createMonitor, serveMonitor } from "./monitoring/monitor.ts";
 import { startBackupHeartbeats } from "./process/backup-heartbeats.ts";
 import { createRegistry } from "./providers.ts";
 import { deviceWorkers } from "./roles/devices.ts";
 import type { Closer, RoleContext } from "./roles/role-context.ts";
-import { type ServerLink, checkBuild, joinServer, localLink, remoteLink, watchBuild } from "./roles/server-link.ts";
+import {
+  type JoinedSettings,
+  type ServerLink,
+  joinServer,
+  localLink,
+  remoteLink,
+  watchServer,
+} from "./roles/server-link.ts";
 import { startServer } from "./roles/server.ts";
 import { workflowWorker } from "./roles/workflows.ts";
-import { dataPaths } from "../runtime/paths.ts";
 import { deviceThreadCount } from "./threads/device-threads.ts";
 import { isFailedAttempt } from "../contract/temporal/failed-attempt.ts";
 
@@ -74,7 +82,7 @@ export async function runWorker(options: RunWorkerOptions): Promise<RunningWorke
     });
     const server = has("graph") ? await startServer(context, options.files, term) : undefined;
     const link = (server === undefined ? remoteLink() : undefined) ?? localLink(options.dataFolder);
-    const settings = server ?? (await serverSettings(context, link, role));
+    const settings = server ?? (await serverSettings(context, link));
     // A thread has only the providers of this build.
     const threads = options.registry === undefined ? deviceThreadCount() : 0;
     const confirmLead = term && ((): Promise<void> => term.claim.confirm());
@@ -82,8 +90,14 @@ export async function runWorker(options: RunWorkerOptions): Promise<RunningWorke
       workers.push(...(await deviceWorkers(context, { ...settings, link, sites, threads, confirmLead })));
     if (has("workflows")) workers.push(await workflowWorker(context, settings.scope));
     if (server !== undefined) workers.push(await server.createWorker());
+    const codec = new PayloadCodec(settings.payloadKey);
+    for (const worker of workers) encryptTasks(worker, codec);
+    // Activities signal their workflows through it.
+    encryptCalls(context.base.connection.workflowService, codec);
     const queues = workers.map((worker) => worker.options.taskQueue);
-    const ended = runAll(workers, server === undefined ? link : undefined).finally(() => closeAll(closers));
+    const ended = runAll(workers, server === undefined ? link : undefined, settings.payloadKey).finally(() =>
+      closeAll(closers),
+    );
     const shutdown = (): void => {
       for (const worker of workers) if (worker.getState() === "RUNNING") worker.shutdown();
     };
@@ -127,29 +141,21 @@ async function openContext(options: RunWorkerOptions, closers: Closer[]): Promis
   return { dataFolder, config, temporal, registry, logger, monitor, base, closers };
 }
 
-async function serverSettings(
-  context: RoleContext,
-  link: ServerLink,
-  role: Role,
-): Promise<Pick<WorkerSettings, "scope"> | WorkerSettings> {
-  // Workflow code touches no data, so a worker that knows of no server can safely run the plain queue.
-  const isStandalone = role === "workflows" && !existsSync(dataPaths(context.dataFolder).journal);
-  if (!link.isRemote && (isStandalone || context.temporal.shared !== true)) {
-    if (isStandalone) context.logger.warn("TENURE_URL is not set, so this worker cannot check the server's version");
-    await checkBuild(link);
-    return { scope: "" };
-  }
+async function serverSettings(context: RoleContext, link: ServerLink): Promise<JoinedSettings> {
   const settings = await joinServer(context, link);
   context.registry.enableOnly(settings.providers ?? context.config.providers);
   return settings;
 }
 
-/** `link`: to the server, if it is another process. The workers stop when it becomes another build. */
-async function runAll(workers: readonly Worker[], link: ServerLink | undefined): Promise<void> {
+/** `link`: to the server, if it is another process. The workers stop when it has another build or payload key. */
+async function runAll(workers: readonly Worker[], link: ServerLink | undefined, payloadKey: PayloadKey): Promise<void> {
   const stopped = new AbortController();
   const runs = workers.map((worker) => worker.run());
   try {
-    await Promise.race([Promise.all(runs), ...(link === undefined ? [] : [watchBuild(link, stopped.signal)])]);
+    await Promise.race([
+      Promise.all(runs),
+      ...(link === undefined ? [] : [watchServer(link, payloadKey, stopped.signal)]),
+    ]);
   } finally {
     stopped.abort();
     for (const worker of workers) if (worker.getState() === "RUNNING") worker.shutdown();

@@ -13,6 +13,7 @@ import { type DevServer, startDevServer } from "../runtime/temporal/dev-server.t
 import { checkNamespace } from "../runtime/temporal/namespace.ts";
 import { obtainProgram } from "../runtime/temporal/install/obtain-program.ts";
 import { TEMPORAL_CLI } from "../runtime/temporal/install/programs.ts";
+import { serveReadOnlyUi } from "../runtime/temporal/read-only-ui.ts";
 import { devServerFile, temporalSettings } from "../runtime/temporal/settings.ts";
 import { withClient } from "../runtime/temporal/with-client.ts";
 import { welcomeLines } from "./process/welcome.ts";
@@ -51,7 +52,7 @@ async function startTemporal(config: TenureConfig): Promise<Temporal> {
     storage: { kind: "file", path: devServerFile(dataFolder) },
     searchAttributes: SEARCH_ATTRIBUTES,
   });
-  return { address: server.address, ui: server.uiUrl, server };
+  return { address: server.address, ui: await serveReadOnlyUi(server.uiUrl), server };
 }
 
 function startWorker(temporal: Temporal): ChildProcess {

@@ -1,4 +1,6 @@
 /** `tenure backup DIR` while no server runs. */
+import { backupKeyLines } from "../runtime/secrets/recovery-key.ts";
+import { noteBackup } from "../server/operations/upkeep/last-backup.ts";
 import { programArguments, runMaintenance } from "./maintenance.ts";
 
 const [folder] = programArguments();
@@ -7,10 +9,11 @@ await runMaintenance(
   async (store) => {
     const { manifest, folder: written } = await store.backup(folder);
     const { time, records, revision, secretKeys, documents } = manifest;
-    const keys =
-      secretKeys.length === 0
-        ? ""
-        : `\nits secrets need the key ${secretKeys.join(", ")}, which is not included; back it up separately`;
+    await noteBackup(store, time);
+    const hasKeys = manifest.encryptedKeys && true;
+    const keys = backupKeyLines({ secretKeys, hasKeys })
+      .map((line) => `\n${line}`)
+      .join("");
     return {
       value: {
         folder: written,
@@ -18,6 +21,7 @@ await runMaintenance(
         records,
         revision,
         secretKeys,
+        hasKeys,
         documents: { count: documents.count, bytes: documents.bytes },
       },
       text: `${written} holds records ${records.first} to ${records.last}, up to revision ${revision}, and ${documents.count} documents${keys}`,

@@ -11,6 +11,7 @@ import { digestOf } from "../../graph/canonical-json.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { type ScopeReport, isEmptyReport, scopeReport } from "../../plan/device/scope/scope-report.ts";
+import { type UnmanagedFingerprint, unmanagedFingerprints } from "../../plan/device/scope/unmanaged-changes.ts";
 import { withoutReserved } from "../../plan/device/without-nodes.ts";
 import { type DeviceConnection, capabilityMissing } from "../../providers/capability.ts";
 import { type ConfigRead, canReadConfig } from "../../providers/read.ts";
@@ -119,7 +120,7 @@ export class DeviceDocuments {
     read: ConfigRead,
     preview = false,
   ): Promise<KeptObservation> {
-    const { tree, scope } = await this.#keepParts(device, known.profile, read, preview);
+    const { tree, scope } = await this.#keepParts(device, known.profile, read);
     const { text, isExact } = writeContent(tree);
     const content = await this.put(text);
     const stored = await this.#keepRead(device, known, { read, content, scope }, preview);
@@ -145,11 +146,11 @@ export class DeviceDocuments {
     read: ConfigRead,
     content: string,
   ): Promise<StoredRead> {
-    const { scope } = await this.#keepParts(device, known.profile, read, false);
+    const { scope } = await this.#keepParts(device, known.profile, read);
     return this.#keepRead(device, known, { read, content, scope }, false);
   }
 
-  /** A preview has more secrets than other reads, so it is neither remembered nor a version. */
+  /** A preview is no version. */
   async #keepRead(
     device: DeviceReference,
     known: DeviceKnowledge,
@@ -187,13 +188,12 @@ export class DeviceDocuments {
     device: DeviceReference,
     profile: DeviceProfile,
     read: ConfigRead,
-    preview: boolean,
   ): Promise<{ readonly tree: DataTree; readonly scope: ScopeSummary }> {
     const identified = withIdentities(read.tree, await this.identifier(device, read.tree.schema));
     const own = withoutReserved(identified, profile.quirks);
-    const report = scopeReport({ ...read, tree: own }, profile);
-    const scope = await this.#keepScope(report);
-    const tree = await this.seal(device, preview ? withSecrets(profile, report.possibleSecrets) : profile, own);
+    const fingerprints = await this.unmanagedFingerprints(device, profile, read);
+    const scope = await this.#keepScope(scopeReport({ ...read, tree: own }, profile), fingerprints);
+    const tree = await this.seal(device, profile, own);
     return { tree, scope };
   }
 
@@ -217,15 +217,32 @@ export class DeviceDocuments {
     return this.put(canonicalText(document));
   }
 
-  async #keepScope(report: ScopeReport): Promise<ScopeSummary> {
+  /** Under the identity key, so that they outlive a rotation of the secrets key. */
+  async unmanagedFingerprints(
+    device: DeviceReference,
+    { quirks }: DeviceProfile,
+    read: ConfigRead,
+  ): Promise<readonly UnmanagedFingerprint[]> {
+    const { texts = [] } = read.unmanagedContent ?? {};
+    return texts.length === 0 ? [] : unmanagedFingerprints(read, texts, quirks, await this.#identify(device));
+  }
+
+  async #keepScope(report: ScopeReport, fingerprints: readonly UnmanagedFingerprint[]): Promise<ScopeSummary> {
     if (isEmptyReport(report)) return {};
-    const document: ScopeDocument = { format: "tenure-scope/1", report };
+    const document: ScopeDocument = {
+      format: "tenure-scope/1",
+      report,
+      ...(report.unmanaged.length > 0 && { fingerprints }),
+    };
     return { unmanaged: report.unmanaged.length, scopeReport: await this.put(canonicalText(document)) };
   }
 
   /** Undefined unless the device can have lines that only their secret identifies. */
   async identifier(device: Pick<DeviceReference, "id">, schema: Schema): Promise<Identify | undefined> {
-    if (!hasIdentities(schema)) return undefined;
+    return hasIdentities(schema) ? this.#identify(device) : undefined;
+  }
+
+  async #identify(device: Pick<DeviceReference, "id">): Promise<Identify> {
     this.#identityKey ??= this.#secrets.identityKey(await this.#storedIdentityKey());
     return this.#identityKey.forDevice(device.id);
   }
@@ -276,15 +293,10 @@ export class DeviceDocuments {
   #sealing(device: DeviceReference, profile: DeviceProfile) {
     return {
       device: device.id,
-      isSecret: (node: DataSchemaNode): boolean => isSecretLeaf(profile, node),
+      isSecret: (node: DataSchemaNode, text?: string): boolean => isSecretLeaf(profile, node, text),
       box: this.#secrets,
     };
   }
-}
-
-function withSecrets(profile: DeviceProfile, paths: readonly string[]): DeviceProfile {
-  const secrets = [...profile.quirks.secrets, ...paths.map((path) => ({ path, returned: "stable" as const }))];
-  return { ...profile, quirks: { ...profile.quirks, secrets } };
 }
 
 function contacted(device: DeviceReference, digest: string | undefined): string {

@@ -66,8 +66,9 @@ export function createDeviceReadActivities(services: DeviceReadOptions): DeviceR
       readonly observed: KeptObservation;
     },
   ): Promise<PlannedSection> {
-    const access = { address: connection.address, localAddress: connection.localAddress, ...login };
     const write = writeOf(wish.target.device, connection, knowledge.profile);
+    const lacksTimer = write?.commitClass === "direct";
+    const access = { address: connection.address, localAddress: connection.localAddress, lacksTimer, ...login };
     const saveMethod = writeTraits(connection, knowledge.profile)?.save ?? "none";
     return compute("comparing the configurations", () =>
       makeSection({

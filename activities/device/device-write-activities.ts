@@ -1,6 +1,12 @@
 /** The device activities of a transaction. Each works on all devices of its batch at once. */
 import { Context } from "@temporalio/activity";
-import type { Batch, DeviceWrites, HealthBatch, StepResult } from "../../contract/activities/transaction.ts";
+import type {
+  Batch,
+  DeviceWrites,
+  HealthBatch,
+  HealthWait,
+  StepResult,
+} from "../../contract/activities/transaction.ts";
 import { withHeartbeat } from "../heartbeat.ts";
 import { runBoundedStep } from "./bounded-step.ts";
 import { checkHealth, recordBaseline } from "./health/check-steps.ts";
@@ -41,7 +47,7 @@ export function createDeviceWriteActivities(services: WriteServices): DeviceWrit
       }));
       return probed[0]?.found ?? { steps: [] };
     },
-    saveRunning: ({ device, token }) => withHeartbeat(() => saveRunning(services, device, token)),
+    saveRunning: (request) => withHeartbeat(() => saveRunning(services, request)),
   };
 }
 
@@ -69,11 +75,11 @@ function stateReports(
 }
 
 async function healthStep(services: WriteServices, request: AttemptRequest, elapsedMs: number): Promise<StepResult> {
-  let holdSeconds = 0;
+  let wait: HealthWait = { holdSeconds: 0 };
   const result = await runStep(services, request, async (attempt) => {
-    holdSeconds = await checkHealth(attempt, elapsedMs);
+    wait = await checkHealth(attempt, elapsedMs);
   });
-  return result.kind === "done" ? { ...result, holdSeconds } : result;
+  return result.kind === "done" ? { ...result, ...wait } : result;
 }
 
 function eachDevice<Result extends { readonly kind: string }>(

@@ -67,7 +67,7 @@ export class LastReads {
   inSync(target: PlanTarget): LastRead | undefined {
     const entry = this.#entries.get(target.device.id);
     if (entry?.reading !== this.#readingOf(target.device)) return undefined;
-    const isGoal = entry.isPlain && entry.content === target.goalBefore;
+    const isGoal = entry.isPlain && entry.content === target.goalBefore && target.unmanaged?.accepted === undefined;
     return isGoal || entry.inSyncWith === comparisonOf(target) ? entry : undefined;
   }
 
@@ -78,6 +78,6 @@ export class LastReads {
 }
 
 /** Everything beside the observation that the verdict depends on. An earlier goal only explains differences. */
-function comparisonOf({ goalBefore, validationPolicy }: PlanTarget): string {
-  return JSON.stringify([goalBefore, validationPolicy]);
+function comparisonOf({ goalBefore, validationPolicy, unmanaged }: PlanTarget): string {
+  return JSON.stringify([goalBefore, validationPolicy, unmanaged]);
 }

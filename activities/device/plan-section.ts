@@ -1,20 +1,26 @@
 /** Loads the documents that planning one device needs, calls the planner and stores the plan section. */
 import type { ChecksDocument, OwnersDocument, ProposalDocument, WishDocument } from "../../contract/documents.ts";
 import { renderGoal } from "../../codec/device-goal.ts";
+import { storedNotes } from "../../plan/documents/cli-notes.ts";
+import { type CodedText, coded } from "../../model/coded-text.ts";
 import { type InstancePath, isInSubtree } from "../../model/path.ts";
 import type { DataTree } from "../../model/tree.ts";
 import {
   type PlanSection,
-  type SectionEffect,
+  type SectionInput,
+  type CodedEffect,
   planSection,
   sectionDocument,
 } from "../../plan/documents/plan-document.ts";
-import { isUndecided } from "../../plan/finding.ts";
+import { isKeptDrift, isUncompared, isUndecided, uncomparedText } from "../../plan/finding.ts";
+import { changeFinding, isNewSecretKey } from "../../plan/device/scope/unmanaged-changes.ts";
+import { compareUnmanaged } from "../../server/inventory/devices/accepted-unmanaged.ts";
 import { instancesAt } from "../../plan/narrow.ts";
 import { type DevicePlan, planDevice } from "../../plan/section/plan-device.ts";
 import type { LoadedChange, PlanningInput } from "../../plan/section/planning-input.ts";
 import { isUnexplained } from "../../plan/recorded.ts";
 import type { OwnChange } from "../../contract/activities/observation.ts";
+import type { PlanOptions } from "../../contract/workflows.ts";
 import { inTurns } from "../../runtime/in-turns.ts";
 import { contentText, loadTree, storeEdited, treeOfContent } from "../../graph/documents/content-trees.ts";
 import { canonicalText, readFormat } from "../../graph/documents/typed-documents.ts";
@@ -26,7 +32,7 @@ import { driftedCommunityProblem } from "../../services/resources/restricted-com
 import { withRunningParts } from "../../services/resources/running-parts.ts";
 import type { DeviceDocuments } from "./device-documents.ts";
 import { sectionChecks } from "./health/section-checks.ts";
-import { attributions, causeOfAll, secretLiterals, servicesOf } from "./proposal-causes.ts";
+import { attributions, causeOfAll, servicesOf } from "./proposal-causes.ts";
 import { requireSafetySettings } from "./safety-settings.ts";
 import { parseShortPath } from "../../codec/path/short-path.ts";
 import { isWordPath } from "../../codec/path/word-path.ts";
@@ -43,6 +49,7 @@ import {
   type SessionRisk,
   sessionGapProblem,
   withCutNamed,
+  sessionEffects,
   withSessionImpact,
 } from "../../plan/cli/access/session-guard.ts";
 import { forbiddenGapProblem } from "../../plan/cli/order/gaps.ts";
@@ -50,13 +57,13 @@ import { refuseOtherNumbers } from "./counted-entries.ts";
 import { refuseGuardedChanges } from "./change-guards.ts";
 import { refuseUnsendableSecrets, unsendableSecrets } from "./clear-text-trial.ts";
 import { storeAffectedRoutes } from "./affected-routes.ts";
+import { storeLinkChange } from "./link-change.ts";
 import { refuseAddressLoss } from "./address-loss.ts";
 import { plannedRisk } from "./session-risk.ts";
 import { refuseInexpressible } from "./request-trial.ts";
 import { restorePlan } from "./restore-plan.ts";
 import type { SectionRequest } from "./section-request.ts";
 import { withOverrides } from "./device-session.ts";
-import { earlySection } from "../../plan/documents/early-format.ts";
 import { statedAbsences } from "../../plan/apply/cli/filled-blocks.ts";
 import { namedPath } from "../../codec/cli/reread/text-path.ts";
 import { lockOutEffects } from "../../plan/section/own-login.ts";
@@ -79,7 +86,7 @@ export async function makeSection(request: SectionRequest): Promise<PlannedSecti
   const { target, observed, documents } = request;
   const proposal = await proposalFor(request);
   const input = await planningInput(request, proposal);
-  const plan = await explainedPlan(request, input);
+  const plan = await withUnmanagedChanges(request, input, await explainedPlan(request, input));
   if (request.purpose === "plan") {
     if (plan.operations.length > 0) await requireSafetySettings("change", input.profile, observed.tree.schema);
     refuseUnsendable(request, plan);
@@ -90,6 +97,13 @@ export async function makeSection(request: SectionRequest): Promise<PlannedSecti
     // An operation may carry a secret that is stored in clear text, and is applied from its ciphertext.
     if (plan.operations.length > 0) await documents.seal(target.device, input.profile, input.goalAfter);
   }
+  if (
+    request.purpose !== "plan" &&
+    plan.operations.length === 0 &&
+    plan.findings.some(isUncompared) &&
+    !plan.findings.some(isUndecided)
+  )
+    throw new RefusedError(uncomparedText(target.device.name), []);
   const undecided = plan.findings.filter(isUndecided).length;
   const emptyPaths = request.paths.filter(
     (path) =>
@@ -100,18 +114,35 @@ export async function makeSection(request: SectionRequest): Promise<PlannedSecti
     device: target.device.id,
     ...plan.accepted.change,
   };
-  const section = await storeSection(request, await withSessionRisk(request, plan), proposal);
+  const { digest: section, document } = await storeSection(request, await withSessionRisk(request, plan), proposal);
+  const links = await storeLinkChange(request, plan, document);
   // Last, because a failed listing may end the session.
-  const routes = await storeAffectedRoutes(request, plan);
+  const routes = await storeAffectedRoutes(request, plan, document);
   return {
     section,
     ...(routes === undefined ? {} : { routes }),
+    ...(links === undefined ? {} : { links }),
     operations: plan.operations.length,
     observation: observed.observation,
     ...(undecided === 0 ? {} : { undecided }),
     ...(emptyPaths.length === 0 ? {} : { emptyPaths }),
     ...(taken === undefined ? {} : { accepted: await documents.put(canonicalText(taken)) }),
   };
+}
+
+async function withUnmanagedChanges(
+  { target, observed, documents }: SectionRequest,
+  { profile }: PlanningInput,
+  plan: DevicePlan,
+): Promise<DevicePlan> {
+  if (target.unmanaged === undefined) return plan;
+  const { changes: found } = await compareUnmanaged(
+    (digest) => documents.get(digest),
+    { accepted: target.unmanaged.accepted, scopeReport: observed.scope.scopeReport },
+    () => Promise.resolve({ schema: observed.tree.schema, quirks: profile.quirks }),
+  );
+  const changes = found.filter((each) => !isNewSecretKey(plan.findings, each));
+  return changes.length === 0 ? plan : { ...plan, findings: [...plan.findings, ...changes.map(changeFinding)] };
 }
 
 /** Planning takes no lock, so drift may be what another plan wrote since the goal was loaded. */
@@ -175,13 +206,12 @@ async function withSessionRisk(request: SectionRequest, plan: DevicePlan): Promi
   await refuseInexpressible(request, plan);
   const sequence = request.write?.sequence === undefined ? undefined : commands?.planned;
   const risk = withCutNamed(await plannedRisk(request, plan.expected, sequence?.gaps), sequence?.cuts ?? []);
-  const effects = risk.message === undefined ? [] : [{ kind: "session", message: risk.message, operations: [] }];
   return {
     ...plan,
     risk,
     commands,
     operations: withSessionImpact(plan.operations, risk),
-    effects: [...plan.effects, ...effects],
+    effects: [...plan.effects, ...sessionEffects(risk)],
   };
 }
 
@@ -205,7 +235,7 @@ async function deviceCommands(
   return planned.value && { planned: planned.value, wish };
 }
 
-/** The proposal, with the explanations and findings of this device only. */
+/** The proposal, with the explanations of this device only. */
 async function proposalFor({ target, documents }: SectionRequest): Promise<ProposalDocument | undefined> {
   if (target.proposal === undefined) return undefined;
   const proposal = await sharedDocument<ProposalDocument>((digest) => documents.get(digest), target.proposal);
@@ -213,7 +243,6 @@ async function proposalFor({ target, documents }: SectionRequest): Promise<Propo
   return {
     ...proposal,
     explanations: entriesFor(proposal.explanations, own),
-    findings: entriesFor(proposal.findings ?? [], own),
   };
 }
 
@@ -299,7 +328,7 @@ async function storeSection(
   request: SectionRequest,
   plan: GuardedPlan,
   proposal: ProposalDocument | undefined,
-): Promise<string> {
+): Promise<{ readonly digest: string; readonly document: PlanSection }> {
   const { target, observed, documents, write } = request;
   const owners =
     plan.operations.length === 0 || proposal !== undefined
@@ -320,6 +349,7 @@ async function storeSection(
     profile: request.knowledge.knowledge,
     ...(target.validationPolicy === undefined ? {} : { validationPolicy: target.validationPolicy }),
     ...(write === undefined ? {} : { write }),
+    ...(savesDrift(request, plan) && { savesDrift: true }),
     datastore: datastoreOf(observed.read.datastore),
     defaultsMode: observed.read.basicMode,
     completeness: "complete",
@@ -334,21 +364,41 @@ async function storeSection(
       after: plan.expected,
       decisionMs: request.decisionMs ?? Infinity,
       operations,
+      effects: plan.effects,
+      filters: plan.filters,
+      ...(plan.routing && { routing: plan.routing }),
+      stateCheck: stateCheckOf(request),
+      isDrain: request.options.isDrain,
+      checkTiming: request.options.checkTiming,
     }),
     services: proposal === undefined ? [] : servicesOf(proposal, target.device.id),
-    findings: [...plan.findings, ...secretLiterals(proposal, target.device.id)],
+    findings: plan.findings,
   });
-  const complete = withLines(section, request, plan);
-  return documents.put(sectionDocument(request.options.earlyFormat === undefined ? complete : earlySection(complete)));
+  return { digest: await documents.put(sectionDocument(withLines(section, request, plan))), document: section };
+}
+
+/** A device test undoes its own change, and a restore is a way back. */
+function stateCheckOf({ purpose, options, target }: SectionRequest): PlanOptions["stateCheck"] {
+  return purpose === "plan" && (options.test ?? target.restores) === undefined ? options.stateCheck : undefined;
+}
+
+/** The startup configuration is not read, because many devices cannot show it. So it may lack any drift. */
+function savesDrift(
+  { purpose, write, saveMethod, options }: SectionRequest,
+  { operations, findings }: DevicePlan,
+): boolean {
+  const saves = purpose === "plan" && operations.length > 0 && write?.saving === "saved" && saveMethod !== "by-commit";
+  // A device test restores the drift that it overwrites.
+  return saves && findings.some((each) => isKeptDrift(each) || (options.test !== undefined && each.kind === "drift"));
 }
 
 /** Accepting drift sends nothing, not even a save. Tenure cannot tell whether the person at the device has saved. */
-function unsavedEffects({ saveMethod, target }: SectionRequest, { accepted }: DevicePlan): readonly SectionEffect[] {
+function unsavedEffects({ saveMethod, target }: SectionRequest, { accepted }: DevicePlan): readonly CodedEffect[] {
   const { put = [], remove = [] } = accepted?.change ?? {};
   if (saveMethod === "by-commit" || put.length + remove.length === 0) return [];
   const remedy = saveMethod === "none" ? "Save it on the device" : `Run: tenure device save ${target.device.name}`;
   const message = `accepting does not save the change, so a reboot may lose it. ${remedy}`;
-  return [{ kind: "unsaved", message, operations: [] }];
+  return [{ kind: "unsaved", ...coded("unsaved-drift", [], message), operations: [] }];
 }
 
 async function loginOf(request: SectionRequest, { operations, expected }: DevicePlan): Promise<PlannedLogin> {
@@ -370,7 +420,7 @@ function withLines(section: PlanSection, { observed }: SectionRequest, plan: Dev
 }
 
 /** The commands of a CLI device. An atomic commit has no gaps between them. */
-async function commandsOf(request: SectionRequest, plan: GuardedPlan): Promise<Pick<PlanSection, "cli" | "effects">> {
+async function commandsOf(request: SectionRequest, plan: GuardedPlan): Promise<Pick<SectionInput, "cli" | "effects">> {
   const { observed, knowledge, target, write } = request;
   if (plan.commands === undefined) return {};
   const { planned, wish } = plan.commands;
@@ -384,7 +434,7 @@ async function commandsOf(request: SectionRequest, plan: GuardedPlan): Promise<P
   const { shell, options } = profile;
   const untested = shell?.untested === true && options?.["writeUntested"] !== "true";
   const gaps = write?.sequence === undefined ? [] : gapEffects(planned, plan.operations);
-  const effects = [...gaps, ...affected.map((message) => ({ kind: "policy", message, operations: [] }))];
+  const effects = [...gaps, ...affected.map((text) => ({ kind: "policy", ...text, operations: [] }))];
   const absent = shell?.fillsBlocks === false ? [] : statedAbsences(wish?.clear ?? [], plan.operations);
   const warnings = [
     ...cli.warnings,
@@ -392,16 +442,18 @@ async function commandsOf(request: SectionRequest, plan: GuardedPlan): Promise<P
     ...(request.options.test === undefined ? [] : restoreNotes(observed.tree, plan.expected)),
     ...lostSecretWarnings(observed.tree, plan.operations),
   ];
-  return { cli: { ...cli, warnings, ...(absent.length > 0 && { absent }), ...(untested && { untested }) }, effects };
+  const notes = storedNotes({ unsure: cli.unsure, warnings });
+  return { cli: { ...cli, ...notes, ...(absent.length > 0 && { absent }), ...(untested && { untested }) }, effects };
 }
 
 function rollbackWarnings(
   { write, observed, target: { device } }: SectionRequest,
   plan: DevicePlan,
-): readonly string[] {
+): readonly CodedText[] {
   if (write?.commitClass !== "direct") return ownUndoWarnings([observed.tree, plan.expected], plan.operations);
   if (device.commitClass !== "two-phase") return [];
-  return [`the device had a rollback timer, and now has none. For the remedy, run: tenure device set ${device.name}`];
+  const message = `the device had a rollback timer, and now has none. For the remedy, run: tenure device set ${device.name}`;
+  return [coded("lost-rollback-timer", [], message)];
 }
 
 async function optional<T extends { readonly format: string }>(

@@ -1,13 +1,13 @@
 /** The part of a plan section that concerns Tenure's own credentials. */
 import type { PlanTarget } from "../../contract/activities/observation.ts";
 import type { ReadDocument } from "../../graph/documents/typed-documents.ts";
-import type { PlanSection } from "../../plan/documents/plan-document.ts";
+import type { SectionInput } from "../../plan/documents/plan-document.ts";
 import { switchEffect, unswitchedEffect } from "../../plan/section/own-login.ts";
 import { CredentialsError } from "../../runtime/secrets/credentials.ts";
 import { RefusedError } from "../../server/base/refused-error.ts";
 import { resolveEndpoint } from "./contact/resolve-endpoint.ts";
 
-export type PlannedLogin = Pick<PlanSection, "credentials" | "effects">;
+export type PlannedLogin = Pick<SectionInput, "credentials" | "effects">;
 
 /** Undefined if the plan names no other credentials. Refuses those that this worker cannot resolve. */
 export async function plannedSwitch(

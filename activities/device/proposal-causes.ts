@@ -4,7 +4,6 @@ import type { Schema } from "../../model/schema.ts";
 import { parseCanonicalPath } from "../../model/values/canonical-value.ts";
 import { type Attribution, causeText } from "../../plan/attribute.ts";
 import type { SectionService } from "../../plan/documents/plan-document.ts";
-import type { Finding } from "../../plan/finding.ts";
 import type { OperationCause } from "../../plan/operation.ts";
 import type { DeviceWish } from "../../services/ownership/device-wish.ts";
 import { causeOf, serviceLines } from "../../services/review/service-lines.ts";
@@ -65,10 +64,4 @@ export function servicesOf(proposal: ProposalDocument, device: string): readonly
       lines: serviceLines(byEdit.filter((one) => one.overridden === each.service)),
     }));
   return [...own, ...affected];
-}
-
-export function secretLiterals(proposal: ProposalDocument | undefined, device: string): readonly Finding[] {
-  return (proposal?.findings ?? [])
-    .filter((each) => each.device === device && each.code === "rule-secret-literal")
-    .map(({ path, message }) => ({ kind: "secret-literal", path, message }));
 }

@@ -2,6 +2,7 @@
 
 export const REPORT_OUTCOMES = [
   "applied",
+  "not-saved",
   "tested",
   "rolled-back",
   "not-applied",
@@ -36,6 +37,8 @@ export interface ReportRow {
   readonly author?: string | undefined;
   readonly agent?: string | undefined;
   readonly approvers: readonly string[];
+  /** The approvers whose names Tenure did not verify. */
+  readonly unverified?: readonly string[] | undefined;
   readonly change?: string | undefined;
   readonly plan?: string | undefined;
   readonly commit?: string | undefined;

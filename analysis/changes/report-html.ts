@@ -1,11 +1,12 @@
 import { type Html, html, page, row, table } from "../../plan/text/html.ts";
 import type { ChangeReport, ReportOutcome, ReportRow } from "./change-report.ts";
-import { authorText, gapLines, outcomeText, readLines, summaryLine, timeIn } from "./report-wording.ts";
+import { approversText, authorText, gapLines, outcomeText, readLines, summaryLine, timeIn } from "./report-wording.ts";
 
 const HEAD = ["Time", "Devices", "Title", "Ticket", "Author", "Approvers", "Outcome"];
 
 const STYLES: Readonly<Record<ReportOutcome, string>> = {
   applied: "pass",
+  "not-saved": "fail",
   tested: "",
   "rolled-back": "unknown",
   "not-applied": "unknown",
@@ -27,7 +28,7 @@ ${table("Writes to devices and out-of-band changes", HEAD, rows)}`;
 }
 
 function changeRow(change: ReportRow, zone: string): Html {
-  const { time, devices, title, ticket = "", approvers, outcome, detail = "", plan, pullRequest } = change;
+  const { time, devices, title, ticket = "", outcome, detail = "", plan, pullRequest } = change;
   const sources = [plan, pullRequest].flatMap((each) => (each === undefined ? [] : html`<p><code>${each}</code></p>`));
   return row([
     timeIn(zone, time),
@@ -35,7 +36,7 @@ function changeRow(change: ReportRow, zone: string): Html {
     html`<p>${title}</p>${sources}`,
     ticket,
     authorText(change),
-    approvers.join(", "),
+    approversText(change),
     html`<p class="${STYLES[outcome]}">${outcomeText(outcome)}</p><p>${detail}</p>`,
   ]);
 }

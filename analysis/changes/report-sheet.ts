@@ -1,6 +1,6 @@
 /** The change report as the cells of a spreadsheet. */
 import type { ChangeReport, ReportRow } from "./change-report.ts";
-import { authorText, timeIn } from "./report-wording.ts";
+import { approversText, authorText, timeIn } from "./report-wording.ts";
 
 export const SHEET_COLUMNS = [
   "time",
@@ -32,7 +32,7 @@ function cellsOf(row: ReportRow, zone: string): Cells {
     time: timeIn(zone, row.time),
     devices: row.devices.join(", "),
     author: authorText(row),
-    approvers: row.approvers.join(", "),
+    approvers: approversText(row),
     pull_request: row.pullRequest,
   };
 }

@@ -42,3 +42,7 @@ export function readLines({ newestFirstRead: first, oldestRead: last }: ChangeRe
 export function gapLines({ gaps }: ChangeReport): readonly string[] {
   return gaps.map(({ message }) => `Incomplete: ${message}`);
 }
+
+export function approversText({ approvers, unverified = [] }: Pick<ReportRow, "approvers" | "unverified">): string {
+  return approvers.map((name) => (unverified.includes(name) ? `${name} (unverified)` : name)).join(", ");
+}

@@ -51,8 +51,9 @@ function* judgeSides(
 
 function summary({ answer }: JudgedDevice): string {
   if (answer.kind !== "nodes") return answer.kind;
-  const { matched, incomplete, violations, claims } = answer;
-  return JSON.stringify([matched > 0, incomplete, violations.map(({ identity }) => identity), claims]);
+  const { matched, incomplete, violations, undecided, claims } = answer;
+  const identities = [...violations, ...undecided].map(({ identity }) => identity);
+  return JSON.stringify([matched > 0, incomplete, identities, claims]);
 }
 
 export function claimsOf({ answer }: JudgedDevice): readonly Claim[] {
@@ -64,8 +65,8 @@ function claimId({ path, key, isShared }: Claim): string {
 }
 
 /**
- * Includes nodes on which an expression fails, and leaves out waived ones. If a change takes a value, `others` must
- * have the rule's other devices.
+ * Includes nodes on which an expression fails, and for an `error` rule those that it cannot read. Leaves out waived
+ * ones. If a change takes a value, `others` must have the rule's other devices.
  */
 export function* addedViolations(
   rule: ComplianceRule,
@@ -80,7 +81,7 @@ export function* addedViolations(
   });
   const holders = others.filter((each) => claimsOf(each).some(({ key }) => keys.has(key)));
   function* violations(side: "before" | "after"): Steps<readonly AddedViolation[]> {
-    const devices = [...changes.map((each) => each[side]), ...holders].map(withTakenKeys);
+    const devices = [...changes.map((each) => withUndecided(rule, each[side])), ...holders].map(withTakenKeys);
     return (yield* evaluateInSteps(rule, devices, now)).flatMap(({ device, violations: found, unknown }) =>
       [...found, ...unknown].map((each) => ({ ...each, device })),
     );
@@ -98,6 +99,11 @@ export function* addedViolations(
   const isTaking = ({ device, path }: AddedViolation): boolean => taking.has(`${device} ${path}`);
   const reported = new Set(added.filter((each) => each.kind === "duplicate" && isTaking(each)).map(({ text }) => text));
   return added.filter((each) => each.kind !== "duplicate" || isTaking(each) || !reported.has(each.text));
+}
+
+function withUndecided({ severity }: ComplianceRule, { device, answer }: JudgedDevice): JudgedDevice {
+  if (severity !== "error" || answer.kind !== "nodes") return { device, answer };
+  return { device, answer: { ...answer, violations: [...answer.violations, ...answer.undecided] } };
 }
 
 /** Tenure cannot tell whether a new value is further from the rule than the old one, so it refuses both. */

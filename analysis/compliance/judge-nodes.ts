@@ -30,8 +30,10 @@ export interface JudgedNodes {
   readonly matched: number;
   readonly violations: readonly Violation[];
   readonly claims: readonly Claim[];
-  /** For the nodes that stay unread: the fields that the rule needs. Such a node is no violation, so it refuses no plan. */
+  /** For the nodes that stay unread: the fields that the rule needs. */
   readonly doubts: readonly string[];
+  /** The nodes whose result depends on an unread field. A report does not list them, but a plan may not add one. */
+  readonly undecided: readonly Violation[];
   /** The first node that reached a cost limit. Each such node is an `unknown` violation. */
   readonly limit?: { readonly field: string; readonly path: string; readonly problem: string };
 }
@@ -66,15 +68,16 @@ export function* judgeNodes(
   const violations: Violation[] = [];
   const claims: Claim[] = [];
   const doubts: string[] = [];
+  const undecided: Violation[] = [];
   let matched = 0;
   let limit: JudgedNodes["limit"];
   for (const { path, value, unreadFields: own, staysUnread } of nodes) {
     yield;
     work.startStretch();
-    const report = (kind: Violation["kind"], message: (text: string) => string): void => {
+    const report = (kind: Violation["kind"], message: (text: string) => string, list = violations): void => {
       const line = valueLine(namedPart(value, names));
       const text = shortened(valueLine(shownPart(value, names)));
-      violations.push({ kind, path, text, message: message(text), identity: JSON.stringify([kind, path, line]) });
+      list.push({ kind, path, text, message: message(text), identity: JSON.stringify([kind, path, line]) });
     };
     const outcomeOf = (field: string, expression: Program): Outcome | undefined => {
       const outcome = unlessUnread(
@@ -84,10 +87,16 @@ export function* judgeNodes(
         (each) => "problem" in each && each.isLimit !== true,
       );
       if (outcome !== undefined && "isLimit" in outcome) limit ??= { field, path, problem: outcome.problem };
-      const problem = outcome === undefined ? unreadFieldGaps(own, expression.selection)[0]?.message : undefined;
-      if (problem === undefined) return outcome;
-      if (staysUnread !== true) return { problem };
-      doubts.push(`${path}: ${problem}`);
+      if (outcome !== undefined) return outcome;
+      const problem = unreadFieldGaps(own, expression.selection)[0]?.message;
+      if (problem !== undefined && staysUnread !== true) return { problem };
+      if (problem !== undefined) doubts.push(`${path}: ${problem}`);
+      const reason = problem ?? unreadFieldGaps(unread, expression.selection)[0]?.message;
+      report(
+        "unknown",
+        () => `cannot evaluate ${field}: ${reason ?? "it needs a field that cannot be read"}`,
+        undecided,
+      );
       return undefined;
     };
     const holds = (field: string, expression: Program | undefined): boolean | undefined => {
@@ -115,7 +124,7 @@ export function* judgeNodes(
     for (const key of keys) if (!common.has(key)) claims.push({ path, key });
     for (const key of common) claims.push({ path, key, isShared: true });
   }
-  return { matched, violations, claims, doubts, ...(limit && { limit }) };
+  return { matched, violations, claims, doubts, undecided, ...(limit && { limit }) };
 }
 
 function claimedKeys(result: unknown, work: WorkBudget): ReadonlySet<string> {

@@ -53,7 +53,7 @@ export function devicePath({ schema, profile }: DeviceModel, text: string): Resu
   });
 }
 
-/** Reads the statuses of a kind once, however many checks use them. */
+/** Reads the statuses of a kind once. */
 export class DeviceState {
   readonly model: DeviceModel;
   readonly #read: (path: PathPattern) => Promise<ReadTree>;
@@ -72,18 +72,12 @@ export class DeviceState {
     return statuses;
   }
 
-  async status(kind: MonitoredKind, id: string): Promise<ResourceStatus | undefined> {
-    const statuses = await this.statuses(kind);
-    const ids = statuses.has(id) ? [id] : reportedIds(kind, id, await this.defaultVrf(kind));
-    return ids.flatMap((each) => statuses.get(each) ?? [])[0];
-  }
-
   /** The device's name for its default VRF. It is read only if every status names a VRF. */
   async defaultVrf(kind: MonitoredKind): Promise<string | undefined> {
     const reader = statusReader(this.model, kind)?.defaultVrf;
+    if (reader === undefined) return undefined;
     const statuses = [...(await this.statuses(kind)).values()];
-    if (reader === undefined || statuses.length === 0 || statuses.some(({ vrf }) => vrf === undefined))
-      return undefined;
+    if (statuses.length === 0 || statuses.some(({ vrf }) => vrf === undefined)) return undefined;
     for (const path of reader.paths(this.model.schema))
       this.#defaultVrf ??= reader.name(await this.#read(this.#pattern(path)));
     return this.#defaultVrf;
@@ -106,7 +100,7 @@ export class DeviceState {
   async values(text: string): Promise<PathValues> {
     const pattern = this.#pattern(text);
     const reply = await this.#read(pattern);
-    const isSecret: SecretTest = (node) => isStateSecret(this.model.profile, node);
+    const isSecret: SecretTest = (node, text) => isStateSecret(this.model.profile, node, text);
     const matches = matchPattern(reply.roots, pattern);
     return {
       values: new Map(matches.map(({ path, node }) => [formatInstancePath(path), stateValue(node, isSecret)])),

@@ -11,7 +11,7 @@ export function expectedState(change: PlannedChange): ExpectedState {
   return { down: subjectsDown(change), up: subjectsDown({ ...change, before: change.after, after: change.before }) };
 }
 
-function subjectsDown(change: PlannedChange): Subjects {
+export function subjectsDown(change: PlannedChange): Subjects {
   const of = (kind: MonitoredKind): readonly string[] => {
     const reader = statusReader(change, kind);
     return reader === undefined ? [] : takenDown(reader, change);

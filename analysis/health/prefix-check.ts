@@ -1,12 +1,13 @@
 /** The check that BGP sessions keep a share of their accepted prefixes. Each address family is compared alone. */
 import type { PrefixCheck } from "../../plan/documents/health-check.ts";
-import { type DeviceState, subjectId } from "./device-state.ts";
+import { isUp } from "../../plan/state/tables.ts";
+import type { CheckRead } from "./check-read.ts";
 
 /** Session ids with their counts by address family, as JSON. */
 type Counted = readonly (readonly [string, string])[];
 
 /** `established`: the ids of the sessions that the check covers. Throws if a count is unknown. */
-export async function prefixBaseline(established: readonly string[], state: DeviceState): Promise<Counted> {
+export async function prefixBaseline(established: readonly string[], { state }: CheckRead): Promise<Counted> {
   const counts = await state.prefixCounts();
   return established.map((id) => {
     const families = counts.get(id);
@@ -19,23 +20,22 @@ export async function prefixBaseline(established: readonly string[], state: Devi
 }
 
 /** The id under which the device reports a session. Throws unless it is established. */
-export async function establishedSession(id: string, state: DeviceState): Promise<string> {
-  const status = await state.status("BGPPeer", id);
-  if (status?.up === true) return subjectId(status);
-  throw new Error(`BGP session ${id} is ${status?.state ?? "missing"}, so it has no accepted prefixes to compare with`);
+export async function establishedSession(id: string, read: CheckRead): Promise<string> {
+  const row = await read.row("BGPPeer", id);
+  if (row !== undefined && isUp(row.value)) return row.key;
+  throw new Error(`BGP session ${id} is ${row?.value ?? "missing"}, so it has no accepted prefixes to compare with`);
 }
 
 export async function prefixFailures(
   { percent }: PrefixCheck,
-  state: DeviceState,
+  read: CheckRead,
   baseline: Counted,
 ): Promise<readonly string[]> {
-  const sessions = await state.statuses("BGPPeer");
-  const counts = await state.prefixCounts();
+  const sessions = new Map((await read.rows("BGPPeer")).map(({ key, value }) => [key, value]));
+  const counts = await read.state.prefixCounts();
   return baseline.flatMap(([id, families]) => {
     // A device may keep the counts of a session that has ended.
-    if (sessions.get(id)?.up !== true)
-      return [`BGP session ${id} was established and is ${sessions.get(id)?.state ?? "missing"}`];
+    if (!isUp(sessions.get(id))) return [`BGP session ${id} was established and is ${sessions.get(id) ?? "missing"}`];
     return (JSON.parse(families) as readonly (readonly [string, number])[]).flatMap(([family, before]) => {
       const now = counts.get(id)?.get(family);
       if ((now ?? 0) * 100 >= before * percent) return [];

@@ -8,9 +8,13 @@ import type {
   StatusCheck,
   StayUpCheck,
 } from "../../plan/documents/health-check.ts";
+import { compareTables } from "../../plan/state/compare-tables.ts";
+import { stateFailures } from "../../plan/state/state-text.ts";
+import { isUp } from "../../plan/state/tables.ts";
 import { KIND_NOUNS } from "../../plan/text/check-text.ts";
 import { CompileBudget } from "../../services/compile/compile-budget.ts";
 import { decodeValue, encodeValue, readCondition, shownValue, usesBefore } from "../../services/compile/condition.ts";
+import { type CheckRead, STATUS_TABLES } from "./check-read.ts";
 import { type DeviceState, statusReader } from "./device-state.ts";
 import { establishedSession, prefixBaseline, prefixFailures } from "./prefix-check.ts";
 import { mapInSteps, withPauses } from "../../model/steps.ts";
@@ -21,32 +25,33 @@ export type Baseline = readonly (readonly [string, string])[];
 const SHOWN_CHARACTERS = 200;
 
 /** Reads for every kind of check, so that an unreadable one fails before the first write. */
-export async function readBaseline(check: CheckSubject, state: DeviceState, running: DataTree): Promise<Baseline> {
+export async function readBaseline(check: CheckSubject, read: CheckRead, running: DataTree): Promise<Baseline> {
   if (check.kind === "path") {
-    const { values, unreadable } = await state.values(check.path);
+    const { values, unreadable } = await read.state.values(check.path);
     if (!usesBefore(check.condition)) return [];
     if (unreadable.length > 0) throw new Error(unreadable[0]);
     return [...values].map(([path, value]) => [path, encodeValue(value)]);
   }
-  if (check.kind === "status")
-    return (await statusFailures(check, state)).length === 0 ? [[check.id, check.state]] : [];
-  if (check.kind === "stay-up") return upBefore(check, state, running);
+  if (check.kind === "status") return (await statusFailures(check, read)).length === 0 ? [[check.id, check.state]] : [];
+  if (check.kind === "stay-up") return upBefore(check, read, running);
   const sessions =
     check.id === undefined
-      ? (await upBefore({ kind: "stay-up", of: "BGPPeer", except: check.except }, state, running)).map(([id]) => id)
-      : [await establishedSession(check.id, state)];
-  return prefixBaseline(sessions, state);
+      ? (await upBefore({ kind: "stay-up", of: "BGPPeer", except: check.except }, read, running)).map(([id]) => id)
+      : [await establishedSession(check.id, read)];
+  return prefixBaseline(sessions, read);
 }
 
-async function upBefore(check: StayUpCheck, state: DeviceState, running: DataTree): Promise<Baseline> {
-  const statuses = [...(await state.statuses(check.of))];
+async function upBefore(check: StayUpCheck, read: CheckRead, running: DataTree): Promise<Baseline> {
+  const rows = await read.rows(check.of);
   // Access control hides data without an error, and an empty baseline would pass any change.
-  const configured = statusReader(state.model, check.of)?.enabled(running) ?? [];
-  if (configured.length > 0 && statuses.every(([, status]) => status.state === "unknown"))
+  const configured = statusReader(read.state.model, check.of)?.enabled(running) ?? [];
+  if (configured.length > 0 && rows.every(({ value }) => value === "unknown"))
     throw new Error(
       `the device reports no status for any configured ${KIND_NOUNS[check.of]}; check the user's read permissions`,
     );
-  return statuses.filter(([id, { up }]) => up && !isExcepted(check, id)).map(([id, status]) => [id, status.state]);
+  return rows
+    .filter(({ key, value }) => isUp(value) && !isExcepted(check, key))
+    .map(({ key, value }) => [key, String(value)]);
 }
 
 /**
@@ -65,36 +70,33 @@ function isExcepted({ of, except }: StayUpCheck, id: string): boolean {
 /** What contradicts the check; empty if it passes. */
 export function checkFailures(
   check: CheckSubject,
-  state: DeviceState,
+  read: CheckRead,
   baseline: Baseline,
   breathe?: () => Promise<void>,
 ): Promise<readonly string[]> {
   switch (check.kind) {
     case "stay-up":
-      return stayUpFailures(check, state, baseline);
+      return stayUpFailures(check, read, baseline);
     case "status":
-      return statusFailures(check, state);
+      return statusFailures(check, read);
     case "prefixes":
-      return prefixFailures(check, state, baseline);
+      return prefixFailures(check, read, baseline);
     case "path":
-      return pathFailures(check, state, new Map(baseline), breathe);
+      return pathFailures(check, read.state, new Map(baseline), breathe);
   }
 }
 
-async function stayUpFailures({ of }: StayUpCheck, state: DeviceState, baseline: Baseline): Promise<readonly string[]> {
-  const now = await state.statuses(of);
-  return baseline
-    .filter(([id]) => now.get(id)?.up !== true)
-    .map(([id, was]) => `${KIND_NOUNS[of]} ${id} was ${was} and is ${now.get(id)?.state ?? "missing"}`);
+/** The comparison of the state check, on one table. */
+async function stayUpFailures({ of }: StayUpCheck, read: CheckRead, baseline: Baseline): Promise<readonly string[]> {
+  const name = STATUS_TABLES[of];
+  const before = baseline.map(([key, value]) => ({ key, value }));
+  return stateFailures(compareTables([{ name, rows: before }], [{ name, rows: await read.rows(of) }]));
 }
 
-async function statusFailures(
-  { of, id, state: expected }: StatusCheck,
-  state: DeviceState,
-): Promise<readonly string[]> {
-  const found = await state.status(of, id);
-  if (found?.up === (expected === "up") && found.state !== "unknown") return [];
-  return [`${KIND_NOUNS[of]} ${id} is ${found?.state ?? "missing"}, expected ${expected}`];
+async function statusFailures({ of, id, state: expected }: StatusCheck, read: CheckRead): Promise<readonly string[]> {
+  const { value } = (await read.row(of, id)) ?? {};
+  if (value !== undefined && value !== "unknown" && isUp(value) === (expected === "up")) return [];
+  return [`${KIND_NOUNS[of]} ${id} is ${value ?? "missing"}, expected ${expected}`];
 }
 
 async function pathFailures(

@@ -100,6 +100,36 @@ const openconfig: Sources = {
   })),
 };
 
+function holdTime(rows: string, read: string, name: string, vrf: string): YangSource {
+  return { rows, read, fields: (node, key) => ({ name: key(name), vrf: key(vrf), value: count(node, read) }) };
+}
+
+/** The negotiated hold times of BGP sessions, by family. */
+export function holdTimeSource(family: string): YangSource | undefined {
+  const vrf = "network-instance/name";
+  if (family === "iosxe")
+    return holdTime(
+      "Cisco-IOS-XE-bgp-oper:bgp-state-data/neighbors/neighbor",
+      "negotiated-keepalive-timers/hold-time",
+      "neighbor/neighbor-id",
+      "neighbor/vrf-name",
+    );
+  if (family === "srlinux")
+    return holdTime(
+      `${SRL_INSTANCE}/protocols/bgp/neighbor`,
+      "timers/negotiated-hold-time",
+      "neighbor/peer-address",
+      vrf,
+    );
+  if (family !== "openconfig" && family !== "junos") return undefined;
+  return holdTime(
+    `${OC_PROTOCOL}/bgp/neighbors/neighbor`,
+    "timers/state/negotiated-hold-time",
+    "neighbor/neighbor-address",
+    vrf,
+  );
+}
+
 const XE_OSPF = "Cisco-IOS-XE-ospf-oper:ospf-oper-data";
 
 const iosxe: Sources = {

@@ -9,7 +9,7 @@ import { existingPaths, keyText, leafText, select } from "../../resources/mappin
 import { familyFor } from "../../services/resources/device-family.ts";
 import { type DeviceModel, DeviceState, devicePath } from "./device-state.ts";
 import { OC_PREFIX_COUNTS, OC_PROTOCOL } from "./table-sources.ts";
-import { type ReadPath, reportedPeer, wholeAndOnce, yangTableSource } from "./yang-tables.ts";
+import { type ReadPath, onceEach, reportedPeer, whole, yangTableSource } from "./yang-tables.ts";
 
 type Rib = "adj-rib-in-pre" | "adj-rib-in-post" | "adj-rib-out-post";
 
@@ -20,7 +20,7 @@ export function yangRouteSources(model: DeviceModel, readPath: ReadPath): RouteS
   const counts = patternOf(model, OC_PREFIX_COUNTS);
   const hasRib = (rib: Rib): boolean => ribPattern(model, rib, "ipv4") !== undefined;
   if (counts === undefined || !(hasRib("adj-rib-in-post") || hasRib("adj-rib-out-post"))) return undefined;
-  const read = wholeAndOnce(readPath);
+  const read = whole(onceEach(readPath));
   return {
     tables: yangTableSource(model, read),
     prefixes: new OpenConfigRib(model, family, read, counts),

@@ -1,4 +1,4 @@
-/** The state tables of a device with YANG models. Interfaces, sessions and accepted prefixes are those of the health checks. */
+/** The state tables of a device with YANG models. */
 import type { ReadTree } from "../../codec/data-scope.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import { formatInstancePath } from "../../model/path.ts";
@@ -7,19 +7,22 @@ import type { Schema } from "../../model/schema.ts";
 import { type DataNode, type DataTree, entryKeys } from "../../model/tree.ts";
 import type { MonitoredKind } from "../../plan/documents/health-check.ts";
 import type { TableSource } from "../../plan/state/collect-tables.ts";
-import { type StateRow, type TableName, stateRow } from "../../plan/state/tables.ts";
+import { type StateRow, type TableName, isUp, stateRow } from "../../plan/state/tables.ts";
 import { existingPaths, select } from "../../resources/mapping/local-names.ts";
 import { type StatusSubject, peerSubject } from "../../resources/status.ts";
 import { familyFor } from "../../services/resources/device-family.ts";
 import { type DeviceModel, DeviceState, statusReader, unreadableAt } from "./device-state.ts";
-import { TABLE_SOURCES, type YangSource } from "./table-sources.ts";
+import { TABLE_SOURCES, type YangSource, holdTimeSource } from "./table-sources.ts";
 
 export type ReadPath = (path: PathPattern) => Promise<ReadTree>;
 
+/** Tables share paths, so `read` should come from `onceEach`. */
 export function yangTableSource(model: DeviceModel, read: ReadPath): TableSource {
-  const state = new DeviceState(model, wholeAndOnce(read));
+  const state = new DeviceState(model, whole(read));
   const family = familyFor(model.schema, model.profile)?.name ?? "";
-  return (table) => {
+  return (table, use) => {
+    const kind = table === "bgp" ? "BGPPeer" : "Interface";
+    if (use === "named") return statusReader(model, kind) && (() => statusRows(new DeviceState(model, read), kind));
     const sources = (TABLE_SOURCES[family]?.[table] ?? []).filter((each) => pathOf(model.schema, each) !== undefined);
     if (table === "interfaces") return statusReader(model, "Interface") && (() => statusRows(state, "Interface"));
     if (table === "bgp")
@@ -32,11 +35,15 @@ export function yangTableSource(model: DeviceModel, read: ReadPath): TableSource
   };
 }
 
-/** Reads each path once. Throws if the reply has a node there that does not fit the modules: its row would be missing. */
-export function wholeAndOnce(read: ReadPath): ReadPath {
+export function onceEach(read: ReadPath): ReadPath {
   const replies = new Map<string, Promise<ReadTree>>();
+  return (path) => getOrCreate(replies, formatInstancePath(path), () => read(path));
+}
+
+/** Throws if the reply has a node at the path that does not fit the modules: its row would be missing. */
+export function whole(read: ReadPath): ReadPath {
   return async (path) => {
-    const reply = await getOrCreate(replies, formatInstancePath(path), () => read(path));
+    const reply = await read(path);
     const [problem] = unreadableAt(reply, path);
     if (problem !== undefined) throw new Error(problem);
     return reply;
@@ -53,7 +60,19 @@ async function sessionRows(state: DeviceState, typeSources: TableSources): Promi
   if (sessions.length === 0) return sessions;
   const types = await sourceRows(state, typeSources).catch(() => []);
   const internal = new Set(types.filter(({ value }) => value === "internal" || value === "ibgp").map(({ key }) => key));
-  return sessions.map((row) => (internal.has(row.key) ? { ...row, internal: true } : row));
+  const holds = await holdTimes(state, typeSources);
+  return sessions.map((row) => ({
+    ...row,
+    ...(internal.has(row.key) && { internal: true }),
+    ...(holds.has(row.key) && isUp(row.value) && { hold: holds.get(row.key) }),
+  }));
+}
+
+async function holdTimes(state: DeviceState, { table, family }: TableSources): Promise<ReadonlyMap<string, number>> {
+  const source = holdTimeSource(family);
+  if (source === undefined || pathOf(state.model.schema, source) === undefined) return new Map();
+  const rows = await sourceRows(state, { table, family, sources: [source] }).catch(() => []);
+  return new Map(rows.map(({ key, value }) => [key, Number(value)]));
 }
 
 async function receivedRows(state: DeviceState): Promise<readonly StateRow[]> {

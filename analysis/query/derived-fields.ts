@@ -7,6 +7,7 @@ import {
   NESTED_TEMPLATES,
   type PeerDocument,
   type RouteFilter,
+  isExternalPeer,
 } from "../../resources/kinds/bgp.ts";
 import { type Reading, subjectOf } from "../../resources/read-resources.ts";
 import type { UnreadFields } from "./subject.ts";
@@ -36,11 +37,11 @@ function filterName({ family, direction }: RouteFilter<string>): string {
 }
 
 function peerFields(found: Found | UnstatedSession): Derived {
-  const { spec, filters = [], session } = found;
+  const { filters = [], session } = found;
   const localAs = session?.localAs;
   const fields = {
     localAs,
-    external: session?.isExternal ?? (spec as PeerDocument).peerAs !== localAs,
+    external: isExternalPeer(found),
     dynamic: "isDynamic" in found && found.isDynamic,
     withoutPolicy: withoutPolicy([...filters, ...(session?.otherFamilies ?? [])]).map(filterName),
   };

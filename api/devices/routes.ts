@@ -123,13 +123,10 @@ export function addDeviceRoutes(app: FastifyInstance, context: RequestContext, o
 
   route(app, "GET /v1/drift-watches", () => watchStatus(store, watches));
   route(app, "POST /v1/drift-watches", ({ body, actor, request }) => {
-    request.audit = { action: "watch.start", subject: body.name, detail: body.devices.join(" ") || "all devices" };
+    request.audit = { subject: body.name, detail: body.devices.join(" ") || "all devices" };
     return startWatch(store, watches, body, actor);
   });
-  route(app, "DELETE /v1/drift-watches/:name", ({ params, request }) => {
-    request.audit = { action: "watch.stop" };
-    return stopWatch(store, watches, params.name);
-  });
+  route(app, "DELETE /v1/drift-watches/:name", ({ params }) => stopWatch(store, watches, params.name));
 }
 
 const DEFAULT_LIMIT_MB = 256;

@@ -1,6 +1,6 @@
 /** Sends a report as a file to save. */
 import type { FastifyReply, FastifyRequest } from "fastify";
-import { redactedReply } from "../../server/integrations/agents/redact-reply.ts";
+import { shownReply } from "../../server/integrations/agents/redact-reply.ts";
 import type { ServerContext } from "../../server/inventory/server-context.ts";
 
 type Format = "csv" | "html";
@@ -22,9 +22,9 @@ export async function reportFile<Report>(
   { query, request, reply }: FileCall,
   file: ReportFile<Report>,
 ): Promise<string> {
-  // The hook that redacts an agent's replies does not see a text.
+  // The hook that redacts replies does not see a text.
   const isAgent = request.caller?.agent !== undefined;
-  const report = isAgent ? ((await redactedReply(context, file.report, {})) as Report) : file.report;
+  const report = (await shownReply(context, isAgent, file.report, {})) as Report;
   reply.header("content-disposition", `attachment; filename="${file.name}.${query.as}"`);
   if (query.as === "html") reply.type("text/html; charset=utf-8");
   return file[query.as](report);

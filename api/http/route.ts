@@ -3,19 +3,16 @@ import type { FastifyInstance, FastifyReply, FastifyRequest, RouteShorthandOptio
 import type { ParameterName, RouteDeclaration } from "../../contract/api/route.ts";
 import { type Declaration, type Endpoint, type Reply, routes } from "../../contract/api/routes.ts";
 import type { Output } from "../../contract/api/schema.ts";
-import type { EarlierCli } from "../../contract/plan-reader.ts";
 import { asLinkRequest } from "../../server/base/identity/browser-limits.ts";
 import { readInput } from "../../server/base/read-input.ts";
 import { badRequest } from "../../server/base/request-error.ts";
 import { actorOf } from "../identity/caller.ts";
-import { withPlanReader } from "./early-cli.ts";
 
 declare module "fastify" {
   interface FastifyContextConfig {
     readonly declaration?: RouteDeclaration;
   }
   interface FastifyInstance {
-    readonly earlierCli: EarlierCli | undefined;
     readonly declaredRoutes: readonly (RouteDeclaration & { readonly method: string; readonly url: string })[];
   }
 }
@@ -65,7 +62,7 @@ export function route<E extends Endpoint>(
     handler: (request, reply) => {
       const call = {
         params: pathParameters(request),
-        body: body && withPlanReader(endpoint, request.headers, readInput(body, request.body, "body"), app.earlierCli),
+        body: body && readInput(body, request.body, "body"),
         query: query && readInput(query, request.query, "query"),
         get actor() {
           return actorOf(request);

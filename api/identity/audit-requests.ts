@@ -4,6 +4,10 @@ import { LRUCache } from "lru-cache";
 import type { Logger } from "pino";
 import type { AuditEvent } from "../../contract/api/identity/views.ts";
 import type { AuditLog } from "../../graph/audit/audit-log.ts";
+import { auditNames, auditText } from "../../server/base/identity/audit-text.ts";
+import { planOfSubmission } from "../../server/base/new-id.ts";
+import type { RequestOutcomes } from "../../server/operations/system/request-outcomes.ts";
+import { actionOf } from "./audit-actions.ts";
 import { errorAnswer } from "../../server/base/request-error.ts";
 import { AuthenticationError } from "../../server/base/identity/caller.ts";
 import { actorOf } from "./caller.ts";
@@ -13,6 +17,13 @@ declare module "fastify" {
     /** Set by a handler to replace parts of the request's audit entry. */
     audit?: Partial<AuditEvent>;
   }
+}
+
+/** A reply that starts a run, or reports on one. */
+interface RunReply {
+  readonly kind?: string;
+  readonly run?: string;
+  readonly submission?: string;
 }
 
 /** The statuses for which the journal already has the decision or its refusal. */
@@ -25,7 +36,8 @@ const JOURNALLED: Readonly<Record<string, readonly number[]>> = {
   "store.accept-loss": [200],
 };
 
-const MAX_TEXT = 500;
+/** Other fields of a body may hold configuration and secrets. */
+const RECORDED_FIELDS = ["name", "mode", "direction", "force", "folder", "comment"];
 const MAX_ANONYMOUS_PER_MINUTE = 20;
 
 const recorded = new WeakSet<FastifyRequest>();
@@ -41,7 +53,8 @@ export async function auditBeforeReply(
   recorded.add(request);
 }
 
-export function auditRequests(app: FastifyInstance, audit: AuditLog, logger: Logger): void {
+export function auditRequests(app: FastifyInstance, audit: AuditLog, outcomes: RequestOutcomes, logger: Logger): void {
+  const started = new WeakMap<FastifyRequest, RunReply>();
   const errors = new WeakMap<FastifyRequest, unknown>();
   // Callers without a credential must not be able to fill the disk.
   const anonymous = new LRUCache<string, number>({ max: 10_000, ttl: 60_000, noUpdateTTL: true });
@@ -51,9 +64,25 @@ export function auditRequests(app: FastifyInstance, audit: AuditLog, logger: Log
     done();
   });
 
+  let stop: (() => Promise<void>) | undefined;
+  app.addHook("onReady", (done) => {
+    stop = outcomes.start();
+    done();
+  });
+  app.addHook("onClose", async () => stop?.());
+
+  app.addHook("preSerialization", async (request, _reply, payload: RunReply | null) => {
+    const id = payload?.submission === undefined ? payload?.run : planOfSubmission(payload.submission);
+    if (payload === null || typeof id !== "string") return payload;
+    if (request.method !== "GET") started.set(request, payload);
+    // Whoever has seen a result finds it in the log. After a failure, the background task repeats this.
+    else if (payload.kind !== "running") await outcomes.record(id).catch(() => undefined);
+    return payload;
+  });
+
   app.addHook("onSend", async (request, { statusCode }) => {
     if (recorded.has(request) || !isAudited(request, statusCode)) return;
-    const event = requestEvent(request, statusCode, errors.get(request));
+    const event = requestEvent(request, statusCode, errors.get(request), started.get(request));
     if (JOURNALLED[event.action]?.includes(statusCode)) return;
     if (request.caller === undefined && request.audit?.actor === undefined) {
       const source = `${request.ip} ${event.actor ?? ""}`;
@@ -75,44 +104,60 @@ function isAudited({ method, audit, routeOptions }: FastifyRequest, status: numb
   return method !== "GET" && method !== "HEAD" && role !== "worker";
 }
 
-function requestEvent(request: FastifyRequest, status: number, error: unknown): AuditEvent {
+function requestEvent(request: FastifyRequest, status: number, error: unknown, reply?: RunReply): AuditEvent {
   const failure = errorAnswer(error)?.body;
   const event: AuditEvent = {
-    action: actionOf(request),
+    action: actionOf(request.method, request.routeOptions.url ?? ""),
     result: status < 400 ? "ok" : status < 500 ? "refused" : "failed",
     actor: error instanceof AuthenticationError ? error.user : knownActor(request),
     agent: request.caller?.agent,
     subject: Object.values(request.params as Readonly<Record<string, string>>)[0] ?? subjectOf(request.body),
-    detail: optionsText(request.body),
+    detail: optionsText(request.body, RECORDED_FIELDS),
     address: request.ip,
     ...request.audit,
+    ...startedFields(request, reply),
   };
   return {
     ...event,
-    code: failure?.code,
-    subject: storable(event.subject),
-    detail: storable(failure?.message ?? event.detail),
+    code: failure?.code ?? event.code,
+    subject: auditText(event.subject),
+    detail: auditText(failure?.message ?? event.detail),
   };
 }
 
-/** `POST /v1/devices/:device/pause` is `device.pause`, and `POST /v1/plans` is `plan.create`. */
-function actionOf({ method, routeOptions: { url = "" } }: FastifyRequest): string {
-  const [collection = "", ...rest] = url.split("/").filter((part) => /^[a-z-]+$/u.test(part));
-  const operation = method === "POST" ? (rest.length === 0 ? ["create"] : []) : [method.toLowerCase()];
-  return [collection.replace(/(?<!u)s$/u, ""), ...rest, ...operation].join(".");
+/** The fields of a request whose result comes later. */
+function startedFields({ body, audit }: FastifyRequest, reply: RunReply | undefined): Partial<AuditEvent> {
+  if (reply?.run === undefined) return {};
+  const devices = field(body, "devices");
+  const started = {
+    result: "started",
+    run: reply.run,
+    devices: auditNames(Array.isArray(devices) ? devices.map(String) : []),
+  } as const;
+  if (reply.submission === undefined) return started;
+  const [title, ticket] = ["title", "comment"].map((name) => auditText(textField(body, name)));
+  const detail = audit?.detail ?? optionsText(body, ["name", "mode", "direction"]);
+  return { ...started, change: planOfSubmission(reply.submission), title, ticket, detail };
+}
+
+function field(body: unknown, name: string): unknown {
+  return typeof body === "object" && body !== null ? Reflect.get(body, name) : undefined;
+}
+
+function textField(body: unknown, name: string): string | undefined {
+  const value = field(body, name);
+  return typeof value === "string" ? value : undefined;
 }
 
 /** A request that adds or edits one device names it in its body. */
 function subjectOf(body: unknown): string | undefined {
-  if (typeof body !== "object" || body === null) return undefined;
-  return ["name", "device"].map((name): unknown => Reflect.get(body, name)).find((value) => typeof value === "string");
+  return textField(body, "name") ?? textField(body, "device");
 }
 
-/** Only these fields of a body are recorded: others may hold configuration and secrets. */
-function optionsText(body: unknown): string | undefined {
-  if (typeof body !== "object" || body === null) return undefined;
-  const parts = ["name", "mode", "direction", "force", "folder", "comment"].flatMap((name) => {
-    const value: unknown = Reflect.get(body, name);
+function optionsText(body: unknown, names: readonly string[]): string | undefined {
+  const parts = names.flatMap((name) => {
+    const value = field(body, name);
+    if (name === "mode" && value === "plan") return [];
     return typeof value === "string" || value === true ? [`${name}: ${String(value)}`] : [];
   });
   return parts.length === 0 ? undefined : parts.join(", ");
@@ -124,11 +169,4 @@ function knownActor(request: FastifyRequest): string | undefined {
   } catch {
     return undefined;
   }
-}
-
-function storable(text: string | undefined): string | undefined {
-  return text
-    ?.replace(/tenure_[\w-]{43}/gu, "(token)")
-    .slice(0, MAX_TEXT)
-    .replace(/\p{Cs}/gu, "\uFFFD");
 }

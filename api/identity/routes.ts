@@ -89,7 +89,7 @@ function addUserRoutes(app: FastifyInstance, users: UserDirectory): void {
   });
   route(app, "DELETE /v1/tokens/:id", ({ params, request }) => {
     // An unknown id may be a token, so it must not become the subject.
-    request.audit = { action: "token.revoke", subject: undefined, detail: undefined };
+    request.audit = { subject: undefined, detail: undefined };
     const token = findToken(users, callerOf(request), params.id);
     request.audit = { ...request.audit, subject: token.user, detail: token.id };
     return revokeToken(users, token);

@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { approvePlan, decide } from "../../server/delivery/plans/decisions/decide.ts";
+import { approvePlan, decide, issueApprovalSignal } from "../../server/delivery/plans/decisions/decide.ts";
 import { inbox } from "../../server/delivery/plans/decisions/inbox.ts";
 import { planActions } from "../../server/delivery/plans/decisions/plan-actions.ts";
 import { findPlan, watchPlan } from "../../server/delivery/plans/find-plan.ts";
@@ -14,9 +14,10 @@ import { planListOrders, reviewPage } from "../../server/delivery/plans/plan-rev
 import { plannedObservation, renderDrift, renderPlan } from "../../server/delivery/plans/render-plan.ts";
 import { startDriftPlan } from "../../server/delivery/plans/start-plan.ts";
 import type { RequestContext } from "../../server/inventory/request-context.ts";
-import { refuseUnknownPlan } from "../http/newer-kinds.ts";
 import { route } from "../http/route.ts";
 import { isUser } from "../../server/base/identity/caller.ts";
+import { shownContent } from "../../server/intent/history/shown-document.ts";
+import { readsLiterals } from "../../server/delivery/scopes/literal-access.ts";
 import { callerOf, requestSource } from "../identity/caller.ts";
 import type { DecisionSource } from "../../contract/decision-source.ts";
 import { liftHold } from "../../server/delivery/plans/holds/holds.ts";
@@ -52,16 +53,17 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext, ci:
     progressOf(context, await watchPlan(context, params.plan, query)),
   );
   route(app, "GET /v1/plans/:plan/list-orders", ({ params }) => planListOrders(context, params.plan));
-  route(app, "GET /v1/plans/:plan/review", async ({ params, query, request }) => {
-    await refuseUnknownPlan(store, params.plan, request);
-    return reviewPage(context, params.plan, query);
-  });
+  route(app, "GET /v1/plans/:plan/review", ({ params, query }) => reviewPage(context, params.plan, query));
   route(app, "GET /v1/plans/:plan/as/:form", ({ params }) => renderPlan(context, params.plan, params.form));
   route(app, "GET /v1/devices/:device/drift/:digest/commands", ({ params }) =>
     renderDrift(context, params.device, params.digest),
   );
-  route(app, "GET /v1/plans/:plan/observations/:device", ({ params }) =>
-    plannedObservation(store, params.plan, params.device),
+  route(app, "GET /v1/plans/:plan/observations/:device", async ({ params, request }) =>
+    shownContent(
+      context,
+      await plannedObservation(store, params.plan, params.device),
+      await readsLiterals(store, callerOf(request)),
+    ),
   );
 
   route(app, "POST /v1/plans", ({ body, actor }) => startDriftPlan(context, body, actor));
@@ -71,20 +73,21 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext, ci:
     request.audit = { detail: `direction: ${back ? "back" : "forward"}` };
     return continueProcedure(context, params.plan, { actor, back }, body.step);
   });
-  route(app, "POST /v1/plans/:plan/refresh", async ({ params, body, actor, request }) => {
-    await refuseUnknownPlan(store, params.plan, request);
-    return refreshPlan(context, params.plan, body, { actor, caller: callerOf(request) });
-  });
-  route(app, "POST /v1/plans/:plan/revert", async ({ params, body, actor, request }) => {
-    await refuseUnknownPlan(store, params.plan, request);
-    return revertPlan(context, params.plan, body, { actor, caller: callerOf(request) });
-  });
+  route(app, "POST /v1/plans/:plan/refresh", ({ params, body, actor, request }) =>
+    refreshPlan(context, params.plan, body, { actor, caller: callerOf(request) }),
+  );
+  route(app, "POST /v1/plans/:plan/revert", ({ params, body, actor, request }) =>
+    revertPlan(context, params.plan, body, { actor, caller: callerOf(request) }),
+  );
   route(app, "POST /v1/plans/:plan/retry", ({ params, body, actor }) => retryPlan(context, params.plan, body, actor));
 
   route(app, "POST /v1/plans/:plan/approve", async ({ params, body, actor, request }) => {
-    await refuseUnknownPlan(store, params.plan, request);
     const approval = await inStatedWindow(context, await ci.jobs(), params.plan, body);
     return approvePlan(context, params.plan, approval, { approver: actor, ...source(request) });
+  });
+  route(app, "POST /v1/plans/:plan/approval-signal", async ({ params, body, actor, request }) => {
+    const approval = await inStatedWindow(context, await ci.jobs(), params.plan, body);
+    return issueApprovalSignal(context, params.plan, approval, { approver: actor, ...source(request) });
   });
   route(app, "POST /v1/plans/:plan/apply", ({ params, body: { comment, waitForDevices }, actor }) =>
     decide(context, params.plan, { name: "apply", args: { actor, comment, waitForDevicesMs: waitForDevices } }),

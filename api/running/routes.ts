@@ -14,7 +14,7 @@ export function addRunningRoutes(app: FastifyInstance, context: RequestContext):
     creditedList(context, await listVersions(store, params.device, query)),
   );
   route(app, "GET /v1/devices/:device/running/config", ({ params, query, request }) =>
-    runningText(context, params.device, query, audienceOf(request, query.maskPossibleSecrets === "true")),
+    runningText(context, params.device, query, audienceOf(request)),
   );
   route(app, "GET /v1/devices/:device/running/diff", ({ params, query, request }) =>
     diffVersions(context, params.device, query, audienceOf(request)),
@@ -22,7 +22,6 @@ export function addRunningRoutes(app: FastifyInstance, context: RequestContext):
   route(app, "GET /v1/running/versions", ({ query }) => versionFeed(store, query));
 }
 
-function audienceOf(request: FastifyRequest, isForFile = false): Audience {
-  if (callerOf(request).agent !== undefined) return "agent";
-  return isForFile ? "file" : "person";
+function audienceOf(request: FastifyRequest): Audience {
+  return callerOf(request).agent === undefined ? "person" : "agent";
 }

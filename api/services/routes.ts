@@ -15,7 +15,6 @@ import { serviceForm } from "../../server/operations/services/service-form.ts";
 import { putServices, removeService, setPaused } from "../../server/operations/services/service-changes.ts";
 import { listServiceNodes } from "../../server/intent/services/service-nodes.ts";
 import { getService, listServices } from "../../server/intent/services/service-views.ts";
-import { withKnownKind } from "../http/newer-kinds.ts";
 import { route } from "../http/route.ts";
 import { callerOf } from "../identity/caller.ts";
 import { withoutLiterals } from "../../server/intent/services/hidden-literals.ts";
@@ -64,12 +63,9 @@ export function addServiceRoutes(app: FastifyInstance, context: RequestContext):
   route(app, "GET /v1/pools", ({ query }) => listPools(context, query));
   route(app, "GET /v1/pools/:pool", ({ params, query }) => getPool(context, params.pool, query));
 
-  route(app, "GET /v1/definitions", async ({ query, request }) => {
-    const views = await listDefinitions(store, query);
-    return views.map((view) => withKnownKind(view, request));
-  });
+  route(app, "GET /v1/definitions", ({ query }) => listDefinitions(store, query));
   route(app, "GET /v1/definitions/:definition", async ({ params, query, request }) => {
-    const detail = withKnownKind(await getDefinition(store, params.definition, query), request);
+    const detail = await getDefinition(store, params.definition, query);
     if (await readsLiterals(store, callerOf(request))) return detail;
     return { ...detail, content: await withoutLiterals(context, detail.content) };
   });

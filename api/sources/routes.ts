@@ -10,6 +10,7 @@ import { readSnapshot } from "../../server/intent/sources/source-files.ts";
 import { type SourceService, findSource, noWebhook } from "../../server/integrations/sources/source-service.ts";
 import { route } from "../http/route.ts";
 import { callerOf } from "../identity/caller.ts";
+import type { RequestOutcomes } from "../../server/operations/system/request-outcomes.ts";
 
 export interface SourceOptions {
   readonly logger: Logger;
@@ -21,9 +22,11 @@ const MAX_WEBHOOK_BYTES = 4 * 1024 * 1024;
 export function addSourceRoutes(
   app: FastifyInstance,
   { store, closing }: RequestContext,
+  outcomes: RequestOutcomes,
   { sources, logger }: SourceOptions,
 ): void {
   const runs = new LocalRuns<SyncReport>("sync", closing, logger);
+  outcomes.follow("sync", (id) => runs.view(id, 0));
   route(app, "GET /v1/sources", () => Promise.all((sources?.all ?? []).map((source) => source.view())));
   route(app, "GET /v1/sources/:source", ({ params }) => findSource(sources, params.source).detail());
   route(app, "GET /v1/sources/:source/snapshot", async ({ params }) => {

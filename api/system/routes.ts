@@ -2,7 +2,7 @@ import type { FastifyInstance } from "fastify";
 import type { Logger } from "pino";
 import { Histogram, type Registry } from "prom-client";
 import type { UpkeepView } from "../../contract/api/system/views.ts";
-import { lossAlerts } from "../../server/delivery/losses/loss-alert.ts";
+import { lossAlerts, pauseAlerts } from "../../server/delivery/losses/loss-alert.ts";
 import { LossService } from "../../server/delivery/losses/loss-service.ts";
 import type { RequestContext } from "../../server/inventory/request-context.ts";
 import { type Monitor, currentAlerts, emptyMonitor } from "../../server/base/background/monitor.ts";
@@ -10,6 +10,7 @@ import { addUnrevertedMetric } from "../../server/delivery/procedures/alerts/unr
 import { serverHealth, serverStatus } from "../../server/operations/system/status.ts";
 import { reloadPolicy } from "../../server/operations/system/reload-policy.ts";
 import { addStoreMetrics } from "../../server/operations/system/store-metrics.ts";
+import { lastBackup } from "../../server/operations/upkeep/last-backup.ts";
 import { addUpkeepMetrics } from "../../server/operations/upkeep/upkeep-metrics.ts";
 import { testWebhook, webhookNamed } from "../../server/integrations/webhooks/test-webhook.ts";
 import type { WebhookQueue } from "../../server/integrations/webhooks/webhook-queue.ts";
@@ -22,6 +23,7 @@ import { addOriginMetrics } from "../../server/integrations/origins/origin-metri
 import { cliInstaller } from "../../server/operations/system/cli-installer.ts";
 import type { CacheKind } from "../../server/base/caches.ts";
 import { unmatchedRuleAlerts } from "../../server/inventory/policies/unmatched-rules.ts";
+import { recoveryKeyAlerts } from "../../server/operations/secrets/missing-keys.ts";
 import { monitorClock } from "../../server/operations/system/clock-alert.ts";
 import { missedWindowAlerts } from "../../server/delivery/calendars/missed-windows.ts";
 import { zoneRulesAlerts } from "../../server/delivery/calendars/zone-alert.ts";
@@ -45,10 +47,12 @@ export function addSystemRoutes(
   const { logger, webhooks = [], upkeep = () => [], losses = new LossService(context, logger) } = options;
   const monitor = options.monitor ?? emptyMonitor();
   monitor.alerts.add(() => lossAlerts(context.store, context.timeZone));
+  monitor.alerts.add(() => pauseAlerts(context.store));
   monitor.alerts.add(() => temporalAlerts(context));
   monitor.alerts.add(async () => unmatchedRuleAlerts(context.approvalPolicy, await context.store.devices()));
   monitor.alerts.add(() => missedWindowAlerts(context));
   monitor.alerts.add(() => zoneRulesAlerts(context));
+  monitor.alerts.add(() => recoveryKeyAlerts(context.store, upkeep()));
   monitorClock(monitor, context.store.clock);
   addStoreMetrics(monitor.metrics, context);
   addUnrevertedMetric(monitor.metrics, context);
@@ -69,10 +73,12 @@ export function addSystemRoutes(
       await (query.shares === "true" ? origins.statusesWithShares() : origins.statuses()),
     )),
     upkeep: upkeep(),
+    lastBackup: await lastBackup(context.store),
   }));
   route(app, "GET /v1/not-in-git", async () => notInGit(context, await origins.statuses()));
-  route(app, "POST /v1/store/accept-loss", ({ actor, body }) => losses.accept(actor, body.comment));
+  route(app, "POST /v1/store/accept-loss", ({ actor, body }) => losses.accept(actor, body.comment, body.keepTokens));
   route(app, "POST /v1/store/accept-clock", async () => ({ time: (await context.store.clock.accept()).toISOString() }));
+  route(app, "POST /v1/store/resume", () => losses.resume());
   route(app, "POST /v1/policy/reload", ({ actor }) => reloadPolicy(context, actor));
   route(app, "GET /v1/webhooks", () => Promise.all(webhooks.map((queue) => queue.view())));
   route(app, "POST /v1/webhooks/:name/test", ({ params }) => testWebhook(webhooks, params.name, context.closing));

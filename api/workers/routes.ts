@@ -9,7 +9,7 @@ import { workerService } from "../../server/operations/workers/worker-service.ts
 import { buildRefusal, settingsForWorkers } from "../../server/operations/workers/worker-settings.ts";
 import { route } from "../http/route.ts";
 
-export interface WorkerOptions extends Pick<WorkerSettings, "providers"> {
+export interface WorkerOptions extends Pick<WorkerSettings, "providers" | "payloadKey"> {
   readonly watches?: WatchService;
 }
 
@@ -31,7 +31,7 @@ export function addWorkerRoutes(app: FastifyInstance, context: RequestContext, o
     done(isChecked ? buildRefusal(headers[BUILD_HEADER]) : undefined);
   });
 
-  route(app, "GET /internal/v1/worker-settings", () => settingsForWorkers(context, options.providers));
+  route(app, "GET /internal/v1/worker-settings", () => settingsForWorkers(context, options));
   route(app, "GET /internal/v1/documents/:digest", ({ params }) => service.getDocument(params.digest));
   route(
     app,
@@ -41,6 +41,7 @@ export function addWorkerRoutes(app: FastifyInstance, context: RequestContext, o
   );
   route(app, "POST /internal/v1/claims", ({ body }) => service.claim(body));
   route(app, "POST /internal/v1/fence", ({ body }) => service.fence(body));
+  route(app, "POST /internal/v1/save-checks", async ({ body }) => ({ refusal: await service.saveRefusal(body) }));
   route(app, "POST /internal/v1/save-intents", ({ body }) => service.announceSave(body));
   route(app, "POST /internal/v1/lock-checks", ({ body }) => service.holdsLock(body));
   route(app, "POST /internal/v1/reports", ({ body: { facts, ...claim } }) => service.report(claim, facts));

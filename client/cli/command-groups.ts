@@ -20,7 +20,7 @@ const ADMIN: readonly CommandGroup[] = [
     words: {
       journal: "Verify the journal",
       graph: "Rebuild the graph",
-      store: "Move the data into PostgreSQL, or accept a loss",
+      store: "Move the data, accept a loss, or resume a server",
     },
     load: async () => (await import("./system/programs.ts")).addStorePrograms,
   },

@@ -79,7 +79,7 @@ export function addCommand<Options extends object>(parent: Command, cli: CliRun,
     } catch (error) {
       session.progress.clear();
       if (form === "text") reportTimeDoubt(session);
-      cli.finish(await reportFailure(session, error));
+      cli.finish(reportFailure(session, error));
     }
   });
 }

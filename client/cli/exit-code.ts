@@ -6,7 +6,7 @@ export const ExitCode = {
   usage: 2,
   drift: 3,
   stale: 4,
-  /** A CI job waits for approval, or for another pull request. */
+  /** A change is pending, or a CI job waits for approval or for another pull request. */
   waiting: 5,
 } as const;
 export type ExitCode = (typeof ExitCode)[keyof typeof ExitCode];

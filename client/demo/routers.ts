@@ -26,10 +26,17 @@ export async function routerStory(folder: string, tracked: Tracker): Promise<rea
       ],
     },
     {
+      title: "A plan that makes the ends of a session disagree is refused",
+      steps: [
+        explain("The session of r2 would get a local AS that r3 does not expect."),
+        (stage) => stage.refused(["load", "r2", "examples/routers/wrong-as.cfg"]),
+      ],
+    },
+    {
       title: "A health check undoes a change that breaks BGP",
       steps: [
-        explain("The session of r2 gets a local AS that r3 does not expect."),
-        plan("load r2 examples/routers/wrong-as.cfg --checks examples/routers/bgp-check.yaml"),
+        explain("The session of r2 gets TTL security, which r3 lacks."),
+        plan("load r2 examples/routers/ttl-security.cfg --checks examples/routers/bgp-check.yaml"),
         approve({ state: "aborted", devices: { r2: "compensated" }, revision: undefined }),
         ping(r1),
       ],

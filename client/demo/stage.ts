@@ -31,6 +31,8 @@ export interface Stage {
   tenure<T>(words: readonly string[], shape: z.ZodType<T>, options?: CommandOptions): Promise<T>;
   /** Prints the text output of a read-only command. */
   print(words: readonly string[], options?: CommandOptions): Promise<void>;
+  /** Shows a command that must fail, and its error. */
+  refused(words: readonly string[]): Promise<void>;
   /** Shows a command that takes minutes, and its text output as it is printed. */
   follow(words: readonly string[]): Promise<void>;
   takePlan(plan: PlanInHand): void;
@@ -68,6 +70,12 @@ export function createStage({ narrator, devices, signal }: StageOptions): Stage 
     },
     print: async (words, { exit = 0 } = {}) => {
       narrator.output((await outputOf(words, exit)).trimEnd());
+    },
+    refused: async (words) => {
+      narrator.command(words);
+      const { code, stderr } = await runTenure(words, signal);
+      if (code !== 1) throw new BrokenStory(`tenure ${words.join(" ")} exited with code ${String(code)}, expected 1`);
+      narrator.output(stderr.trimEnd());
     },
     follow: async (words) => {
       narrator.command(words);

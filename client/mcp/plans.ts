@@ -34,12 +34,17 @@ const change = z.discriminatedUnion("kind", [
     kind: z.literal("load"),
     devices: selector,
     configuration: text.describe("XML, JSON or YAML text to merge, for several changes in one plan."),
+    also: z
+      .array(z.strictObject({ devices: selector, configuration: text }))
+      .max(200)
+      .optional()
+      .describe("Further devices with their own text, such as the other end of a link."),
   }),
   z.strictObject({
     kind: z.literal("fix"),
     rule: name.describe("A compliance rule whose violations are corrected."),
     devices: selector.optional(),
-    running: z.boolean().optional().describe("Correct those of the running configuration as last read."),
+    running: z.boolean().optional().describe("False corrects those of desired state, not the last read."),
   }),
 ]);
 
@@ -77,11 +82,13 @@ function requestedChange(given: z.infer<typeof change>): AgentPlanRequest["chang
   if (given.kind === "put" || given.kind === "remove") return given;
   if (given.kind === "fix") return { kind: "fix", rule: given.rule, selector: given.devices, running: given.running };
   const { devices, ...edit } = given;
-  return {
-    kind: "edit",
-    devices: [devices],
-    edit: edit.kind === "load" ? { kind: "load", file: { name: "configuration", text: edit.configuration } } : edit,
-  };
+  if (edit.kind !== "load") return { kind: "edit", devices: [devices], edit };
+  const file = { name: "configuration", text: edit.configuration };
+  const also = edit.also?.map((each, index) => ({
+    devices: [each.devices],
+    file: { name: `also[${index}].configuration`, text: each.configuration },
+  }));
+  return { kind: "edit", devices: [devices], edit: { kind: "load", file, also } };
 }
 
 /** No plan was made. After any other error, one may exist. */

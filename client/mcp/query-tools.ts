@@ -93,10 +93,15 @@ export function addQueryTools(server: McpServer, api: ApiClient): void {
 
   addTool(server, "compliance", {
     description:
-      "Check desired state or running configuration against the compliance rules. The rows are the failed, unknown and waived results.",
-    input: z.strictObject({ devices: selector.optional(), rule: text.optional(), running, ...paging }),
+      "Check the last read of each device against the compliance rules. The rows are the failed, unknown and waived results.",
+    input: z.strictObject({
+      devices: selector.optional(),
+      rule: text.optional(),
+      running: z.boolean().optional().describe("False checks desired state."),
+      ...paging,
+    }),
     run: async ({ devices, rule: only, running: isRunning, ...page }) => {
-      const query = asQuery({ selector: devices, rule: only, running: isRunning });
+      const query = { selector: devices, rule: only, running: isRunning === false ? "false" : undefined } as const;
       const { rules, reads, ...report } = await api.call("GET /v1/compliance", { query });
       const rows = rules.flatMap(({ rule, results }) =>
         results
@@ -114,7 +119,7 @@ export function addQueryTools(server: McpServer, api: ApiClient): void {
           report.totals.pass + report.totals.fail === 0 && "No rule was evaluated on any device.",
           report.totals.unknown > 0 && "Some results are unknown. They are not passes.",
           report.drifted.length + (report.unverified?.length ?? 0) > 0 &&
-            "The devices in data.drifted and data.unverified may not run the configuration that was checked. Repeat with running.",
+            "The devices in data.drifted and data.unverified may not run the configuration that was checked. Repeat without running.",
         ],
       };
     },

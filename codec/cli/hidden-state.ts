@@ -17,6 +17,8 @@ export interface HiddenStateSource {
 
 export interface HiddenStateRule
   extends Omit<HiddenStateSource, "line" | "ifBefore" | "ifAfter" | "unlessAfter" | "rewrite"> {
+  /** Its line and its conditions, as the profile has them. */
+  readonly identity: string;
   readonly line: RegExp;
   readonly ifBefore: Selector | undefined;
   readonly ifAfter: Selector | undefined;
@@ -28,6 +30,7 @@ export interface HiddenStateRule
 export function readHiddenStateRule(source: HiddenStateSource): HiddenStateRule {
   return {
     ...source,
+    identity: JSON.stringify([source.line, source.ifBefore, source.ifAfter, source.unlessAfter]),
     line: new RegExp(source.line, "u"),
     ifBefore: optionalSelector(source.ifBefore),
     ifAfter: optionalSelector(source.ifAfter),

@@ -87,7 +87,7 @@ class JsonDataReader {
   readonly #values: JsonValueReader;
   readonly #dialect: "rfc7951" | "tenure";
   readonly #shortcut: EntryShortcut | undefined;
-  readonly #isSecret: ((node: DataSchemaNode) => boolean) | undefined;
+  readonly #isSecret: ((node: DataSchemaNode, text?: string) => boolean) | undefined;
   /** The secrets, annotations and skipped runs of entries so far. */
   #specialParts = 0;
 
@@ -276,8 +276,11 @@ class JsonDataReader {
       json.kind === "object" && this.#dialect === "tenure" && !(schema.kind === "leaf" && schema.isKey)
         ? sealedFromJson(json, builtInTypes(simpleTypesOf(schema.type)))
         : this.#values.read(schema, json);
+    const isSecretValue =
+      !member.isSecret && json.kind === "string" && this.#isSecret?.(schema, scalarText(json)) === true;
+    if (isSecretValue) this.#specialParts += 1;
     const isWithheld = member.isSecret && scalarText(json) === WITHHELD_SECRET;
-    if (result.kind === "ok" && result.warnings.length === 0 && !isWithheld) {
+    if (result.kind === "ok" && result.warnings.length === 0 && !isWithheld && !isSecretValue) {
       const known = { mark, value: result.value, leaf: undefined };
       member.remember(known);
       return known;

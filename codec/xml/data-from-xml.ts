@@ -96,7 +96,7 @@ export class XmlDataReader implements XmlHandler {
   /** Depth within an element that is passed over. */
   #passedOver = 0;
   #specialLeafs = 0;
-  readonly #isSecret: ((node: DataSchemaNode) => boolean) | undefined;
+  readonly #isSecret: ((node: DataSchemaNode, text?: string) => boolean) | undefined;
   #namespace: string | undefined;
   #module: string | undefined;
   #scope: XmlScope | undefined;
@@ -298,14 +298,15 @@ export class XmlDataReader implements XmlHandler {
     let value;
     if (!refused) {
       const result = parseValue(schema.type, text, this.#contextOf(start.scope));
+      const isSpecial = text === WITHHELD_SECRET || this.#assembler.isSecretKey(schema, text);
       value =
-        result.kind === "ok" && result.warnings.length === 0 && text !== WITHHELD_SECRET
+        result.kind === "ok" && result.warnings.length === 0 && !isSpecial
           ? result.value
           : this.#assembler.leafValue(parent, schema, { result, text }, end);
     }
     if (start.attributes.length > 0) this.#annotate(start, this.#leafPlace(schema, value), end);
     const tag = start.attributes.length > 0 && isTaggedDefault(start) ? "default" : "none";
-    if (tag === "default" || this.#isSecret?.(schema) === true) this.#specialLeafs += 1;
+    if (tag === "default" || this.#isSecret?.(schema, text) === true) this.#specialLeafs += 1;
     if (schema.kind === "leaf") {
       this.#assembler.leaf(parent, schema, value, this.#assembler.originOf(schema, value, tag), end);
     } else if (value !== undefined && !(tag === "default" && schema.config)) {

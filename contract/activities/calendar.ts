@@ -3,7 +3,7 @@ import type { Reason } from "../../plan/review/reason.ts";
 import type { List } from "../list.ts";
 import type { RolloutDevice } from "../workflows/fleet.ts";
 
-/** Tells a plan or its rollout to ask again. It carries nothing, so it needs no signature. */
+/** Tells a plan or its rollout to ask again. It carries nothing. */
 export const CALENDAR_SIGNAL = "calendarChanged";
 
 /** Part of the answer to a plan's last approval. */

@@ -3,7 +3,7 @@ import type { StatusName } from "../../plan/lifecycle/status.ts";
 import type { DeviceReference } from "../device-reference.ts";
 import type { List } from "../list.ts";
 
-/** The journal has news about the change. It carries nothing, so anyone may send it. */
+/** The journal has news about the change. It carries nothing. */
 export const CHANGE_SIGNAL = "changeAdvanced";
 
 /** The type of the failure with which the workflow of a change ends when a person must act. */
@@ -97,7 +97,6 @@ export interface ShownRun {
   readonly actor?: string | undefined;
   readonly isRetry: boolean;
   readonly state: string;
-  readonly reason?: string | undefined;
   readonly workflowUrl?: string | undefined;
 }
 

@@ -45,6 +45,8 @@ export interface PlanTarget {
   readonly nextCredentials?: string;
   /** In the preview of a step: the digest of the running configuration that the earlier steps will leave. */
   readonly assumed?: string;
+  /** Absent if the unmanaged nodes cannot be compared. `accepted` is the digest of their fingerprints, if there are any. */
+  readonly unmanaged?: { readonly accepted?: string };
   /** Set if the plan restores a whole configuration. */
   readonly restores?: Restore;
 }
@@ -64,7 +66,7 @@ export interface ObservationControl {
     readonly actor: string;
     readonly mode: "record" | "preview";
     readonly empty: "refuse" | "allow";
-    /** `keep`: only the modules are taken from the device. `overwrite`: a replaced device is imported too. */
+    /** `keep`: only the modules are taken from the device. `overwrite`: drift is taken too. */
     readonly desired?: "keep" | "overwrite" | undefined;
   }): Promise<ImportOutcome>;
   /** Computes the revision body that takes over what the sections of an accepting plan say. */
@@ -83,6 +85,8 @@ export interface ObservationControl {
     readonly observation?: string;
     readonly scopeReport?: string;
     readonly revision: number;
+    /** Nobody asked for this check. */
+    readonly isWatch?: boolean;
   }): Promise<void>;
 }
 
@@ -93,7 +97,7 @@ export interface ObservationResult {
 }
 
 export interface DeviceReads {
-  /** A preview also encrypts leafs that only look like secrets. */
+  /** A preview is not recorded as a running version. */
   observeDevice(request: { readonly device: DeviceReference; readonly preview?: boolean }): Promise<ObservationResult>;
   planDevice(request: {
     readonly target: PlanTarget;

@@ -20,8 +20,6 @@ export interface ProposalRequest {
   readonly agent?: string | undefined;
   /** The submitter's roles, if they are limited to selectors. */
   readonly scope?: readonly ScopedRole[] | undefined;
-  /** `auth.secretRefs` applies even without users, because a browser asks. */
-  readonly limitsSecretRefs?: boolean | undefined;
   /** Devices that could not be read. They get no repair. */
   readonly unread?: PlannedDevices["unreachable"];
   /** As in the options of a step's preview. */
@@ -139,7 +137,7 @@ export interface PlanControl {
   compileProposal(request: ProposalRequest): Promise<CompiledProposal>;
   storePlan(
     request: Omit<StorePlanRequest, "sections" | "unreachable"> &
-      Pick<PlannedDevices, "sections" | "unreachable" | "routes">,
+      Pick<PlannedDevices, "sections" | "unreachable" | "routes" | "links">,
   ): Promise<StoredPlan>;
   /** The same for a host: its goal file against the one that it may fetch until now. */
   storeHostPlan(request: {

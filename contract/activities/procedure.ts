@@ -10,7 +10,7 @@ import type { StoredPlan } from "./plan.ts";
 import type { TransactionTiming } from "../workflows/transaction.ts";
 import type { ScopedRole } from "../../model/scoped-roles.ts";
 
-/** Tells a running procedure to ask for its next action again. It carries nothing, so it needs no signature. */
+/** Tells a running procedure to ask for its next action again. It carries nothing. */
 export const WAKE_SIGNAL = "procedureChanged";
 
 /** The plan of a step, or of its way back. */

@@ -45,7 +45,13 @@ export interface Participant {
   /** The prefixes that its state check names. */
   readonly statePrefixes?: readonly string[] | undefined;
   /** One participant has those of the whole transaction. */
-  readonly witnesses?: readonly Pick<StateSubject, "device" | "name" | "checked" | "prefixes">[] | undefined;
+  readonly witnesses?:
+    | readonly Pick<StateSubject, "device" | "name" | "checked" | "prefixes" | "isDefault">[]
+    | undefined;
+  /** A stated peer or port may supply prefixes to the other devices. */
+  readonly sharesLosses?: true | undefined;
+  /** Its plan says what the change could harm, which those of releases up to 0.30 do not. */
+  readonly hasReach?: true | undefined;
   /** Device tests: the plan saves the device. */
   readonly isSaved?: boolean;
 }
@@ -174,21 +180,52 @@ export interface TransactionControl extends StateControl {
 
 export interface StateVerdict {
   readonly failure?: string | undefined;
+  /** From the first read until this loss is final. Absent: the settling time of the check. */
+  readonly settleSeconds?: number;
+  /** The ids of the witnesses that the default check could not read before the write, and so leaves out. */
+  readonly unread?: readonly string[];
 }
 
 export interface StateControl {
   /** Journals the reads. The failure names unreadable witnesses, and after the write also losses. */
   compareWitnesses(
-    request: OfTransaction & { readonly side: "before" | "after"; readonly reads: readonly StateOutcome[] },
+    request: OfTransaction & {
+      readonly side: "before" | "after";
+      readonly reads: readonly StateOutcome[];
+      readonly elapsedMs?: number | undefined;
+    },
   ): Promise<StateVerdict>;
   /** The ids of the applied devices, and of their witnesses, whose state was compared only once. */
   devicesToCompareAgain(request: { readonly plan: string }): Promise<List<string>>;
-  /** Adds the comparisons to their outcomes. The failure names the losses under a state check. */
+  /**
+   * Adds the comparisons to their outcomes. The failure names the losses under a state check.
+   * An outcome whose check needs another read stays as it is.
+   */
   compareAgain(request: {
     readonly plan: string;
     readonly reads: List<StateOutcome>;
     readonly key: string;
-  }): Promise<StateVerdict>;
+    /** The number of reads before these. */
+    readonly failedReads?: number;
+  }): Promise<StateVerdict & { readonly needsRead?: true }>;
+  /** The ids of the devices and witnesses to read after an undo, those with losses first. None without a loss. */
+  devicesWithLosses(request: OfTransaction): Promise<readonly string[]>;
+  /** Adds the comparisons to the outcomes if all is back, or if no further read follows. */
+  compareUndone(
+    request: OfTransaction & { readonly reads: readonly StateOutcome[]; readonly isLast: boolean },
+  ): Promise<{ readonly isBack: boolean }>;
+}
+
+export interface SaveQuestion {
+  /** Digest of the read that would be saved. */
+  readonly observation: string;
+  /** The plan that saves. The plans whose save is still due count too. */
+  readonly plan?: string | undefined;
+}
+
+export interface SaveRequest extends Pick<SaveQuestion, "plan"> {
+  readonly device: DeviceReference;
+  readonly token?: number;
 }
 
 export interface SaveReport {
@@ -225,9 +262,17 @@ export interface ProbeRequest {
   readonly port?: string | undefined;
 }
 
+/** How long the health checks of a device must keep passing. */
+export interface HealthWait {
+  readonly holdSeconds: number;
+  /** From their first round until all sessions have shown that they work, at the latest. Absent if they have. */
+  readonly evidenceSeconds?: number;
+  /** It has lost only prefixes. `compareWitnesses` judges those with the reads of all devices. */
+  readonly lostPrefixes?: true;
+}
+
 export type StepResult =
-  /** `holdSeconds`: how long the health checks of the device must keep passing. */
-  | { readonly kind: "done"; readonly holdSeconds?: number }
+  | ({ readonly kind: "done" } & Partial<HealthWait>)
   /** `busy` is worth waiting for until the deadline or its `limit`, `unreachable` for a few attempts. The others are final. */
   | {
       readonly kind: "busy" | "unreachable" | "failed" | "stale" | "expired";
@@ -278,5 +323,5 @@ export interface DeviceWrites {
   /** One probe of a device test. */
   testDevice(batch: Batch & ProbeRequest): Promise<TestFindings>;
   /** `token` is that of the device's lock. Requests of release 0.9 have none. */
-  saveRunning(request: { readonly device: DeviceReference; readonly token?: number }): Promise<SaveResult>;
+  saveRunning(request: SaveRequest): Promise<SaveResult>;
 }

@@ -35,3 +35,6 @@ export const TIME_DOUBT_HEADER = "x-tenure-time-doubt";
 /** The leader's epoch, in the reply to `GET /healthz`. `NO_EPOCH` there, and on a 503: the server did nothing. */
 export const EPOCH_HEADER = "x-tenure-epoch";
 export const NO_EPOCH = "none";
+
+/** A prune deletes history of these last days only if its request says so. */
+export const RECENT_DAYS = 30;

@@ -14,6 +14,7 @@ import { exportRoutes } from "./export/routes.ts";
 import { impactRoutes } from "./impact/routes.ts";
 import { planRoutes } from "./plans/routes.ts";
 import { poolRoutes } from "./pools/routes.ts";
+import { linkRoutes } from "./links/routes.ts";
 import { portRoutes } from "./ports/routes.ts";
 import { pullRoutes } from "./pulls/routes.ts";
 import { queryRoutes } from "./queries/routes.ts";
@@ -34,6 +35,7 @@ type RouteTables = typeof systemRoutes &
   typeof sourceRoutes &
   typeof poolRoutes &
   typeof portRoutes &
+  typeof linkRoutes &
   typeof pullRoutes &
   typeof freezeRoutes &
   typeof calendarRoutes &
@@ -59,6 +61,7 @@ export const routes: RouteTables = {
   ...sourceRoutes,
   ...poolRoutes,
   ...portRoutes,
+  ...linkRoutes,
   ...pullRoutes,
   ...freezeRoutes,
   ...calendarRoutes,

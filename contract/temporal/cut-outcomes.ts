@@ -19,7 +19,7 @@ export function cutOutcomes(outcomes: readonly DeviceOutcome[]): readonly Device
   const differences = Math.min(50, Math.ceil(DIFFERENCES / Math.max(1, outcomes.length)));
   let left = DIFFERENCES;
   let warningsLeft = WARNINGS;
-  return outcomes.map(({ warnings: all = [], reason, ...whole }) => {
+  return outcomes.map(({ warnings: all = [], reason, baseline: _baseline, ...whole }) => {
     const { undo: _undo, shown: _shown, state: _state, failureType: _failureType, ...outcome } = whole;
     const warnings = all.slice(0, warningsLeft).map((each) => cutText(each, WARNING_CHARACTERS));
     warningsLeft -= warnings.length;

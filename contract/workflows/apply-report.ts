@@ -32,6 +32,7 @@ export interface ShownDevice {
   readonly message?: string | undefined;
 }
 
+/** Its reasons and messages are never shown. A change in them sends a report, so open workflows need them to replay. */
 export interface ApplyReport {
   readonly counts: RolloutCounts;
   readonly retrying: number;

@@ -11,7 +11,7 @@ export interface ImportDevicesInput {
   readonly actor: string;
   readonly mode: "record" | "preview";
   readonly empty: "refuse" | "allow";
-  /** `keep`: only the modules are taken from the device. `overwrite`: a replaced device is imported too. */
+  /** `keep`: only the modules are taken from the device. `overwrite`: drift is taken too. */
   readonly desired?: "keep" | "overwrite" | undefined;
 }
 /** One line of an import: what the new revision says of this device. */

@@ -71,4 +71,6 @@ export interface SaveDeviceInput {
   readonly mode: "once" | "retry";
   /** A device test saves the restored configuration. */
   readonly isTest?: boolean;
+  /** The plan of that test, whose review has listed the drift that is saved too. */
+  readonly plan?: string;
 }

@@ -35,4 +35,5 @@ resources:
   - kind: BGPPeer
     for: ["me in [params.nodes[device]]", "name in params.nodes.map(n, n)", "peer in [params.nodes[name]]"]
     when: peer.tier != me.tier
+    allRoutes: true
     spec: { address: "10.1.${me.id + peer.id}.${peer.tier}", peerAs: "${peer.asn}", description: "${name}" }

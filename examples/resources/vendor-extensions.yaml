@@ -15,6 +15,7 @@ kind: BGPPeer
 name: transit
 targets: [leaf1, leaf3]
 providerConfigRef: { junos: junos-transit, iosxe: iosxe-transit }
+allRoutes: true # A real provider needs importPolicy and exportPolicy instead.
 spec: { address: 198.51.100.1, peerAs: 64500 }
 ---
 # For a whole device: tenure device set leaf1 --provider-config catalyst

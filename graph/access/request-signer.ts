@@ -2,6 +2,7 @@
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { join } from "node:path";
 import type { WorkflowRequest } from "../../contract/activities/admission.ts";
+import { Message } from "../../contract/messages.ts";
 import { unscoped } from "../../contract/temporal/temporal-scope.ts";
 import type { TemporalPort } from "../../runtime/temporal/temporal-port.ts";
 import { readIfThere } from "../backup/backup-files.ts";
@@ -60,5 +61,6 @@ export function withSignatures(temporal: TemporalPort, signer: RequestSigner, is
       return temporal.start({ ...request, input } as typeof request);
     },
     update: (request) => temporal.update({ ...request, args: sign(request, request.updateId) }),
+    approvalSignal: (id, args) => temporal.approvalSignal(id, sign({ id, name: Message.approve, args }, "signal")),
   };
 }

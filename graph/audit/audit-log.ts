@@ -33,6 +33,8 @@ export class AuditLog {
   readonly #mutex = createMutex();
   /** Ids of the devices whose latest entry reports drift. */
   readonly #drifted = new Set<string>();
+  /** By their run, the requests without a result. */
+  readonly #unfinished = new Map<string, AuditEntry>();
   /** By the index of the file. */
   readonly #summaries = new Map<number, SegmentSummary>();
   /** The last journal record that was considered. */
@@ -64,12 +66,18 @@ export class AuditLog {
     return (await this.#segments.around(id + 1)).filter((entry) => entry.id > id);
   }
 
-  /** The matching entries that precede `id`, newest first. */
+  /** The `started` requests that have no result yet. Empty until the log is first used. */
+  unfinished(): readonly AuditEntry[] {
+    return [...this.#unfinished.values()];
+  }
+
+  /** The matching entries that precede `id`, newest first. The result of a request replaces its start. */
   async *before(id = Infinity, filter: AuditFilter = {}): AsyncGenerator<AuditEntry> {
     for (let last = Math.min(id - 1, await this.catchUp()); last > 0; last = segmentOf(last) * SEGMENT_ENTRIES) {
       if (this.#summaries.get(segmentOf(last))?.mayMatch(filter) === false) continue;
       const entries = await this.#segments.around(last);
-      yield* entries.filter((entry) => entry.id <= last && matchesFilter(entry, filter)).reverse();
+      const current = entries.filter(({ result, run = "" }) => result !== "started" || this.#unfinished.has(run));
+      yield* current.filter((entry) => entry.id <= last && matchesFilter(entry, filter)).reverse();
     }
   }
 
@@ -103,10 +111,12 @@ export class AuditLog {
   }
 
   readonly #track = (entry: AuditEntry): void => {
-    const { id, time, record, device, action } = entry;
+    const { id, time, record, device, action, run, result } = entry;
     getOrCreate(this.#summaries, segmentOf(id), () => new SegmentSummary(time)).add(entry);
     this.#position = record ?? this.#position;
     if (entry.version !== undefined) this.#lastVersion = Number(entry.version.cursor);
+    if (run !== undefined && result === "started") this.#unfinished.set(run, entry);
+    else if (run !== undefined) this.#unfinished.delete(run);
     if (device === undefined) return;
     if (action === DRIFT) this.#drifted.add(device);
     else this.#drifted.delete(device);

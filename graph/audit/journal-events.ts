@@ -8,6 +8,7 @@ import type { RunningVersion } from "../../contract/api/running/views.ts";
 import { authorText, changeText } from "../../contract/version-labels.ts";
 import { isWindowLost } from "../../contract/lost-window.ts";
 import type { Reason } from "../../plan/review/reason.ts";
+import { planOfSubject } from "../plans/plan-facts.ts";
 import { procedureEvent } from "./procedure-events.ts";
 
 export const DRIFT = "device.drift";
@@ -74,10 +75,9 @@ const MARK_ACTIONS: Readonly<Record<string, string>> = {
   Missed: "plan.missed",
 };
 
-/** The conditions of a plan are stored under the service name `plan/ID`. */
 function markEvent(condition: ConditionEntry): AuditEvent | undefined {
   const { subject, type, message: detail } = condition;
-  const plan = subject.kind === "service" ? /^plan\/(.+)$/u.exec(subject.name)?.[1] : undefined;
+  const plan = planOfSubject(subject);
   if (plan === undefined) return undefined;
   const action = MARK_ACTIONS[type];
   return action === undefined ? procedureEvent(plan, condition) : { action, result: "failed", subject: plan, detail };
@@ -125,5 +125,6 @@ export function syncResult({
 export function versionEntry(version: RunningVersion): Omit<AuditEntry, "id"> {
   const { time, name: subject, author } = version;
   const detail = `version ${String(version.version)}, ${changeText(version)}, author: ${authorText(author)}`;
-  return { time, action: "device.changed", result: "ok", subject, detail, version };
+  const actor = author.kind === "plan" ? author.user : undefined;
+  return { time, action: "device.changed", result: "ok", actor, subject, detail, version };
 }

@@ -1,8 +1,9 @@
 /**
  * What a backup folder holds: the journal's segments, every document, the ciphertexts of secrets, and beside them
  * lists by which a missing or changed file is noticed. `backup.json` is written last, so a folder without it is no
- * backup. The keys of the secrets are never part of it.
+ * backup. The keys of the secrets are in it only encrypted to a recovery key.
  */
+import type { EncryptedKeys } from "../../runtime/secrets/recovery-key.ts";
 import { dirname, join } from "node:path";
 import { type Digest, canonicalJson } from "../canonical-json.ts";
 import { type FileOperations, isMissing, replaceFile } from "../disk/files.ts";
@@ -18,6 +19,8 @@ export interface BackupManifest {
   readonly revision: number;
   /** Ids of the keys that seal the secrets in it. Without them the secrets cannot be sent to a device. */
   readonly secretKeys: readonly string[];
+  /** Those keys; absent if no recovery key was set. */
+  readonly encryptedKeys?: EncryptedKeys;
   readonly segments: readonly ListedFile[];
   readonly documents: FileList;
   readonly secrets: FileList;

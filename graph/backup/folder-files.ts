@@ -7,7 +7,7 @@ import { type FileWriter, type ListedFile, backupBroken, readIfThere } from "./b
 
 const COPIED = {
   access:
-    /^(users|clock|origins|origin-files|superseded|pull-requests|compliance|announced|webhooks-disabled|audit-\d+)\.jsonl$|^policies\.json$/u,
+    /^(users|clock|origins|origin-files|superseded|pull-requests|compliance|announced|webhooks-disabled|audit-\d+)\.jsonl$|^policies\.json$|^lost-key-ids$/u,
   running: RUNNING_FILE,
 } as const;
 

@@ -12,6 +12,8 @@ import { listSegments } from "../journal/segment.ts";
 import { noticeLoss } from "../losses/loss-log.ts";
 import { StoreError } from "../store-error.ts";
 import { type BackupManifest, backupBroken, backupPaths, fileWriter } from "./backup-files.ts";
+import { addKeys } from "../../runtime/secrets/secret-keys.ts";
+import { keysOfBackup } from "./backup-keys.ts";
 import { type ProvenBackup, verifyBackup } from "./verify-backup.ts";
 import { COPIED_FOLDERS, readFolderFile } from "./folder-files.ts";
 import { readSettingsFile } from "./settings-files.ts";
@@ -26,6 +28,12 @@ export interface RestoreOptions {
   readonly clock: () => Date;
   /** Who thereby accepts the loss of all later data. */
   readonly actor?: string;
+  /** Otherwise the next server revokes all personal tokens. */
+  readonly keepsTokens?: true | undefined;
+  /** The private half, as PEM. With it, the secrets keys are restored too. */
+  readonly recoveryKey?: string | undefined;
+  /** The next server starts paused. */
+  readonly isPaused?: true;
 }
 
 /**
@@ -37,6 +45,7 @@ export interface RestoreOptions {
 export async function restoreBackup(options: RestoreOptions): Promise<BackupManifest> {
   const backup = await verifyBackup(options.from, options.files);
   const paths = dataPaths(options.dataFolder);
+  const keys = options.recoveryKey === undefined ? [] : keysOfBackup(backup.manifest, options.recoveryKey);
   // Before the lock too: nothing is made in a folder that is in use.
   if (!(await isJournalBlocked(paths, options.files))) await refuseUsed(paths, options.files);
   const claim = await claimBackend(options);
@@ -44,8 +53,10 @@ export async function restoreBackup(options: RestoreOptions): Promise<BackupMani
     await refuseUsed(paths, claim.files);
     if (options.actor !== undefined) {
       const evidence = `a backup was restored; everything after its record ${String(backup.manifest.records.last)} is lost`;
-      await noticeLoss(paths, claim.files, [evidence], options.actor);
+      const { actor: restoredBy, keepsTokens, isPaused } = options;
+      await noticeLoss(paths, claim.files, [evidence], { restoredBy, keepsTokens, isPaused });
     }
+    await addKeys(paths.secretKeys, keys);
     await copyInto(paths, backup, claim.files);
     return backup.manifest;
   } finally {

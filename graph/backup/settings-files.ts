@@ -1,4 +1,4 @@
-/** The settings in a backup: `config.yaml`, and the policy and profile files in the data directory. Never a key. */
+/** The settings in a backup: `config.yaml`, and the policy and profile files in the data directory. Never a private key. */
 import { isAbsolute, join, relative, resolve, sep } from "node:path";
 import { parseDocument } from "yaml";
 import { z } from "zod";
@@ -44,12 +44,13 @@ export async function readSettingsFile(
 }
 
 async function settingsNames(
-  { folder, configFile, driftWatches, sources, profiles }: DataPaths,
+  { folder, configFile, recoveryKey, driftWatches, sources, profiles }: DataPaths,
   files: FileOperations,
 ): Promise<ReadonlySet<string>> {
   const config = parseDocument(new TextDecoder().decode(await readIfThere(files, configFile)));
   const paths = [
     configFile,
+    recoveryKey,
     driftWatches,
     ...(await files.list(sources)).filter((name) => name.endsWith(".json")).map((name) => join(sources, name)),
     ...referencedFiles.parse(config.toJS()).map((path) => resolve(folder, path)),

@@ -21,6 +21,7 @@ import {
   listText,
   manifestText,
 } from "./backup-files.ts";
+import { keysForBackup } from "./backup-keys.ts";
 import { copyFolder } from "./folder-files.ts";
 import { copySettings } from "./settings-files.ts";
 
@@ -115,6 +116,7 @@ async function copyInto(context: BackupContext, root: string): Promise<BackupRep
     records: { first: at.spans[0]?.first ?? at.last.n + 1, last: at.last.n, digest: at.last.digest },
     revision: at.revision,
     secretKeys: [...keys].sort(),
+    ...(await keysForBackup(context.source, files)),
     segments,
     documents: documentList,
     secrets: secretList,

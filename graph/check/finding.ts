@@ -18,6 +18,7 @@ export type CheckCode =
   /** A row that no record of the journal makes. */
   | "row-extra"
   | "row-differs"
+  | "key-missing"
   | "audit-damaged"
   | "version-damaged"
   | "document-missing"

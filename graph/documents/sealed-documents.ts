@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import type { SealedValue } from "../../model/value.ts";
 import type { Fingerprint } from "../../plan/device/device-memory.ts";
+import { KEY_REMEDY, NO_KEY } from "../../runtime/secrets/secret-keys.ts";
 import { encryptingKeyId } from "../../runtime/secrets/secrets.ts";
 import { type FileOperations, isMissing, replaceFile } from "../disk/files.ts";
 import { StoreError } from "../store-error.ts";
@@ -47,6 +48,7 @@ export function openSealedDocuments(folder: string, files: FileOperations): Seal
 
   return {
     async put(sealed, ciphertext) {
+      if (sealed.keyId === NO_KEY) throw new StoreError("key-conflict", `the secrets key is missing. ${KEY_REMEDY}`);
       const place = placeOf(sealed);
       await files.makeFolder(place.folder);
       await retained.put(place.path, async () => {

@@ -10,17 +10,19 @@ import { StoreError } from "../store-error.ts";
 import { type Segment, segmentOf } from "./segment.ts";
 
 /** Raise it when an earlier release would misread or ignore something that this one stores. */
-export const FORMAT_VERSION = 20;
+export const FORMAT_VERSION = 21;
 
-const markerSchema = z.object({ body: z.object({ version: z.int(), release: z.string() }) });
+const markerSchema = z.object({
+  body: z.object({ version: z.int(), release: z.string(), oldest: z.int().optional() }),
+});
 
 export function markerSegment(journalFolder: string): Segment {
   return segmentOf(journalFolder, 0);
 }
 
-export function markerLine(version = FORMAT_VERSION, release = packageVersion()): Uint8Array {
+export function markerLine(version = FORMAT_VERSION, release = packageVersion(), oldest = version): Uint8Array {
   const kind = `"format version ${String(version)}, written by Tenure ${release}"`;
-  const record = { n: 0, time: "", prev: "", kind, body: { version, release } };
+  const record = { n: 0, time: "", prev: "", kind, body: { version, release, ...(oldest < version && { oldest }) } };
   return Buffer.from(`${canonicalJson({ ...record, digest: digestOf(canonicalJson(record)) })}\n`);
 }
 
@@ -38,9 +40,19 @@ export async function markFormat(journalFolder: string, files: FileOperations): 
   if ((await checkFormat(journalFolder, files)) !== FORMAT_VERSION) {
     const { path } = markerSegment(journalFolder);
     await files.makeFolder(journalFolder);
-    await replaceFile(files, path, `${path}.tmp`, markerLine());
+    const oldest = await oldestFormat(journalFolder, files);
+    await replaceFile(files, path, `${path}.tmp`, markerLine(FORMAT_VERSION, packageVersion(), oldest));
   }
   await files.syncFolder(journalFolder);
+}
+
+/** The version from which the data was first upgraded, or else its own. It is 0 for data from before the marker. */
+export async function oldestFormat(journalFolder: string, files: FileOperations): Promise<number> {
+  const { path, name } = markerSegment(journalFolder);
+  if ((await files.size(path)) === undefined)
+    return (await files.list(journalFolder)).some((each) => each.endsWith(".jsonl")) ? 0 : FORMAT_VERSION;
+  const { version, oldest = version } = parseMarker(await files.read(path), name);
+  return oldest;
 }
 
 export function newerFormat(subject: string, version: number): StoreError {

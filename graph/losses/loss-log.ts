@@ -12,6 +12,10 @@ export interface Loss {
   readonly evidence: readonly string[];
   /** Restoring a backup accepts the loss. The next server completes that. */
   readonly restoredBy?: string | undefined;
+  /** The restore asked to keep the personal tokens. */
+  readonly keepsTokens?: true | undefined;
+  /** After a restore, the server does nothing by itself until an admin resumes it: the original may still be running. */
+  readonly isPaused?: boolean | undefined;
   readonly audited?: true;
   /** Epoch milliseconds. */
   readonly accepted?: number;
@@ -50,6 +54,10 @@ export class LossLog {
     return this.latest?.accepted === undefined ? this.latest : undefined;
   }
 
+  get isPaused(): boolean {
+    return this.latest?.isPaused === true;
+  }
+
   /** Error: `data-lost`. */
   requireNone(): void {
     if (this.unaccepted !== undefined)
@@ -57,11 +65,15 @@ export class LossLog {
   }
 
   /** Begins a loss, or adds to the unaccepted one. `renewed`: the store went back again, perhaps past an acceptance. */
-  async notice(found: readonly string[], renewed?: Pick<Loss, "noticed" | "restoredBy">): Promise<void> {
+  async notice(
+    found: readonly string[],
+    renewed?: Pick<Loss, "noticed" | "restoredBy" | "keepsTokens" | "isPaused">,
+  ): Promise<void> {
     await this.#log.record(({ loss }) => {
       const open = loss?.accepted === undefined ? loss : undefined;
       const evidence = [...new Set([...(open?.evidence ?? []), ...found])].slice(0, MAX_EVIDENCE);
-      return { loss: { noticed: Date.now(), ...open, ...renewed, evidence } };
+      const isPaused = renewed?.isPaused ?? loss?.isPaused;
+      return { loss: { noticed: Date.now(), ...open, ...renewed, evidence, isPaused } };
     });
   }
 
@@ -85,8 +97,8 @@ export async function noticeLoss(
   paths: DataPaths,
   files: FileOperations,
   evidence: readonly string[],
-  restoredBy?: string,
+  { restoredBy, keepsTokens, isPaused }: Pick<Loss, "restoredBy" | "keepsTokens" | "isPaused"> = {},
 ): Promise<void> {
   const log = await LossLog.open(paths, files);
-  await log.notice(evidence, { noticed: Date.now(), restoredBy }).finally(() => log.close());
+  await log.notice(evidence, { noticed: Date.now(), restoredBy, keepsTokens, isPaused }).finally(() => log.close());
 }

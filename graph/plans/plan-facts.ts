@@ -1,20 +1,44 @@
 /** Durable facts about a plan that its state does not hold. The stored format has no conditions of plans. */
 import type { ConditionEntry } from "../journal/record.ts";
-import type { GraphStore } from "../store.ts";
 
 /**
  * `Spoiled`: it needs a new approval. `Overdue`: its approval expired before each device had it.
  * `Missed`: the window of its pull request ended before it was approved. The audit log copies these three.
  * `Stopped`: Tenure does not plan it again. `Cancelled`: a person has given it up. `Interrupted`: its workflow was lost.
  * `OutlastsPause`: its lasting approval outlasts a pause. Earlier releases told the operator that such a device gets nothing.
+ * `WaitDropped`: a resource that it left waiting was removed or reverted, and never reached its device.
+ * `ReviewedAs`: the digest of the preview that a reviewer of its pull request saw.
  */
-export type PlanFact = "Spoiled" | "Overdue" | "Missed" | "Stopped" | "Cancelled" | "Interrupted" | "OutlastsPause";
+export type PlanFact =
+  | "Spoiled"
+  | "Overdue"
+  | "Missed"
+  | "Stopped"
+  | "Cancelled"
+  | "Interrupted"
+  | "OutlastsPause"
+  | "WaitDropped"
+  | "ReviewedAs";
 
-type FactStore = Pick<GraphStore, "condition" | "recordCondition">;
+/** Of one device of a plan, which has applied it. `Unsaved`: no save has succeeded since. `RolledBack`: it has lost the change. */
+export type WriteFactType = "Unsaved" | "RolledBack";
+
+interface FactStore {
+  condition(
+    subject: ConditionEntry["subject"],
+    type: string,
+  ): Promise<Pick<ConditionEntry, "status" | "message"> | undefined>;
+  recordCondition(condition: ConditionEntry): Promise<unknown>;
+}
 
 /** No service can have this name. */
 export function planAsSubject(plan: string): ConditionEntry["subject"] {
   return { kind: "service", name: `plan/${plan}` };
+}
+
+/** The inverse of `planAsSubject`. */
+export function planOfSubject(subject: ConditionEntry["subject"]): string | undefined {
+  return subject.kind === "service" ? /^plan\/(.+)$/u.exec(subject.name)?.[1] : undefined;
 }
 
 /** The key of the facts about one device of a plan. */
@@ -23,22 +47,33 @@ export function deviceOfPlan(plan: string, device: string): string {
 }
 
 /** The message of the fact, if the plan has it. */
-export async function factOf(store: FactStore, plan: string, type: PlanFact): Promise<string | undefined> {
+export async function factOf(
+  store: FactStore,
+  plan: string,
+  type: PlanFact | WriteFactType,
+): Promise<string | undefined> {
   const condition = await store.condition(planAsSubject(plan), type);
   return condition?.status === "true" ? condition.message : undefined;
 }
 
 /** The first message stays, so that each is reported once. */
-export async function recordFact(store: FactStore, plan: string, type: PlanFact, message: string): Promise<void> {
+export async function recordFact(
+  store: FactStore,
+  plan: string,
+  type: PlanFact | WriteFactType,
+  message: string,
+): Promise<void> {
   if ((await factOf(store, plan, type)) !== undefined) return;
   await write(store, plan, { type, status: "true", message: message.slice(0, 1000).replace(/\p{Cs}/gu, "\uFFFD") });
 }
 
 /** A person has started the plan again, so it is neither dismissed nor interrupted. */
 export async function takeUpAgain(store: FactStore, plan: string): Promise<void> {
-  for (const type of ["Cancelled", "Interrupted"] as const)
-    if ((await factOf(store, plan, type)) !== undefined)
-      await write(store, plan, { type, status: "false", message: "" });
+  for (const type of ["Cancelled", "Interrupted"] as const) await endFact(store, plan, type);
+}
+
+export async function endFact(store: FactStore, plan: string, type: PlanFact | WriteFactType): Promise<void> {
+  if ((await factOf(store, plan, type)) !== undefined) await write(store, plan, { type, status: "false", message: "" });
 }
 
 async function write(

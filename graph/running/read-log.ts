@@ -1,4 +1,5 @@
 /** The last read of each device. A read that finds no change writes nothing, so this is saved only now and then. */
+import type { DriftWatch } from "../../contract/api/devices/watches.ts";
 import type { MissedReads } from "../../contract/api/running/views.ts";
 import { createMutex } from "../mutex.ts";
 import { isLostDocument } from "../store-error.ts";
@@ -8,6 +9,8 @@ export interface LastRead {
   /** The version that was read at `readAt`. After a crash, there may be a later one. Release 0.16.0 omits it. */
   readonly version?: number | undefined;
   readonly readAt?: string | undefined;
+  /** When a read was last compared with desired state. The journal has only the first of equal results. */
+  readonly comparedAt?: string | undefined;
   /** When a read last failed. The journal has only the first of equal failures. */
   readonly failedAt?: string | undefined;
   readonly missed?: MissedReads | undefined;
@@ -17,9 +20,18 @@ export interface LastRead {
   readonly change?: string | undefined;
 }
 
+/** The reads that the server makes by itself. */
+export interface ReadSchedule {
+  /** Of every device. Undefined if only watches read. */
+  readonly everyMs: number | undefined;
+  readonly watches: () => readonly DriftWatch[];
+}
+
 const NAME = "all.reads";
 
 export class ReadLog {
+  /** Set by the server that makes the reads. It decides when a read is old. */
+  schedule: ReadSchedule = { everyMs: undefined, watches: () => [] };
   readonly #files: RunningFiles;
   readonly #reads: Map<string, LastRead>;
   readonly #saving = createMutex();

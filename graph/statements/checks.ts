@@ -152,7 +152,7 @@ export interface EdgeRowStatement {
 /** `HINT` says where to start; without it the planner scans the far end where it believes that to be small. */
 export const EDGE_ROWS: Readonly<Record<EdgeName, EdgeRowStatement>> = {
   deviceVersion: {
-    rows: "MATCH (a:Device {id: $id})-[e:HAS_VERSION]->(b:Version) HINT (a JOIN e) JOIN b RETURN a.id AS source, b.id AS target",
+    rows: "MATCH (a:Device {id: $id})-[e:HAS_VERSION]->(b:Version) HINT b JOIN (a JOIN e) RETURN a.id AS source, b.id AS target",
     by: "source",
   },
   serviceVersion: {
@@ -160,11 +160,11 @@ export const EDGE_ROWS: Readonly<Record<EdgeName, EdgeRowStatement>> = {
     by: "table",
   },
   owns: {
-    rows: "MATCH (a:Service {id: $id})-[e:OWNS]->(b:Item) HINT (a JOIN e) JOIN b RETURN a.id AS source, b.id AS target, e.device AS device, e.form AS form, e.valid_from AS valid_from, e.valid_to AS valid_to",
+    rows: "MATCH (a:Service {id: $id})-[e:OWNS]->(b:Item) HINT b JOIN (a JOIN e) RETURN a.id AS source, b.id AS target, e.device AS device, e.form AS form, e.valid_from AS valid_from, e.valid_to AS valid_to",
     by: "source",
   },
   dependsOn: {
-    rows: "MATCH (a:Service {id: $id})-[e:DEPENDS_ON]->(b:Item) HINT (a JOIN e) JOIN b RETURN a.id AS source, b.id AS target, e.device AS device, e.form AS form, e.valid_from AS valid_from, e.valid_to AS valid_to",
+    rows: "MATCH (a:Service {id: $id})-[e:DEPENDS_ON]->(b:Item) HINT b JOIN (a JOIN e) RETURN a.id AS source, b.id AS target, e.device AS device, e.form AS form, e.valid_from AS valid_from, e.valid_to AS valid_to",
     by: "source",
   },
   targets: {

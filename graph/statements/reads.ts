@@ -4,7 +4,9 @@
  * - A key in braces is a primary-key lookup: 0.2 ms at a million nodes, 1,000 of them behind `UNWIND` 8 ms.
  * - An edge is walked from such a key, `HINT` saying so: 0.7 ms, and with the number of edges there. A statement is
  *   planned when it is first run, for the sizes of that day, and keeps its plan: without the hint a graph that was empty
- *   then scans the far table for ever (200,000 items: 44 ms for 1 ms). Behind `UNWIND` an edge is scanned always.
+ *   then scans the far table for ever. Behind `UNWIND` an edge is scanned always.
+ *   The right side of a `JOIN` runs first and limits the scan on its left. So a far node whose properties are read goes
+ *   on the left, `v JOIN (d JOIN h)`. On the right, its table is scanned whole (300,000 versions: 125 ms for 3 ms).
  * - Tables that are scanned are small, and say so.
  */
 /** What a file of any model holds: these columns were there from the first on. */
@@ -28,17 +30,17 @@ export const BASELINE_PARTS = "UNWIND $ids AS id MATCH (n:BaselinePart {id: id})
 /* ---- items ---- */
 /** A device at a revision: its module set, and the changes after its baseline. It costs the device's own versions. */
 export const VERSIONS_AT =
-  "MATCH (d:Device {id: $device})-[h:HAS_VERSION]->(v:Version) WHERE v.valid_from <= $revision AND v.valid_to > $revision AND (v.valid_from > $after OR v.state = 'device') HINT (d JOIN h) JOIN v RETURN v.form AS form, v.valid_from AS valid_from";
+  "MATCH (d:Device {id: $device})-[h:HAS_VERSION]->(v:Version) WHERE v.valid_from <= $revision AND v.valid_to > $revision AND (v.valid_from > $after OR v.state = 'device') HINT v JOIN (d JOIN h) RETURN v.form AS form, v.valid_from AS valid_from";
 export const VERSIONS_OF_DEVICES =
-  "MATCH (d:Device)-[h:HAS_VERSION]->(v:Version) WHERE d.id IN $devices AND v.valid_from <= $revision AND v.valid_to > $revision HINT (d JOIN h) JOIN v RETURN d.id AS device, v.form AS form, v.valid_from AS valid_from";
+  "MATCH (d:Device)-[h:HAS_VERSION]->(v:Version) WHERE d.id IN $devices AND v.valid_from <= $revision AND v.valid_to > $revision HINT v JOIN (d JOIN h) RETURN d.id AS device, v.form AS form, v.valid_from AS valid_from";
 /** Some schema paths of all devices. One scan of integers costs less than a statement for each device. */
 export const VERSIONS_OF_COLUMNS =
-  "MATCH (v:Version)<-[h:HAS_VERSION]-(d:Device) WHERE v.schema_hash IN $hashes AND v.valid_from <= $revision AND v.valid_to > $revision HINT (v JOIN h) JOIN d RETURN d.id AS device, v.form AS form, v.valid_from AS valid_from";
+  "MATCH (v:Version)<-[h:HAS_VERSION]-(d:Device) WHERE v.schema_hash IN $hashes AND v.valid_from <= $revision AND v.valid_to > $revision HINT d JOIN (v JOIN h) RETURN d.id AS device, v.form AS form, v.valid_from AS valid_from";
 /** When some schema paths or the module set of each device were written. The same scan. */
 export const WRITES_OF_COLUMNS =
-  "MATCH (v:Version)<-[h:HAS_VERSION]-(d:Device) WHERE v.schema_hash IN $hashes AND v.valid_from <= $revision HINT (v JOIN h) JOIN d RETURN DISTINCT d.id AS device, v.valid_from AS revision";
+  "MATCH (v:Version)<-[h:HAS_VERSION]-(d:Device) WHERE v.schema_hash IN $hashes AND v.valid_from <= $revision HINT d JOIN (v JOIN h) RETURN DISTINCT d.id AS device, v.valid_from AS revision";
 export const WRITES_OF_DEVICES =
-  "MATCH (v:Version)<-[h:HAS_VERSION]-(d:Device) WHERE v.valid_from <= $revision HINT (v JOIN h) JOIN d RETURN DISTINCT d.id AS device, v.valid_from AS revision";
+  "MATCH (v:Version)<-[h:HAS_VERSION]-(d:Device) WHERE v.valid_from <= $revision HINT d JOIN (v JOIN h) RETURN DISTINCT d.id AS device, v.valid_from AS revision";
 /** What a write set meets: which items stand, and what they are now (0: only links or evidence name them). */
 export const ITEMS = "UNWIND $ids AS id MATCH (i:Item {id: id}) RETURN i.id AS item, i.current AS current";
 export const VERSIONS =
@@ -49,14 +51,14 @@ export const VERSION =
   "MATCH (v:Version {id: $id}) RETURN v.form AS form, v.valid_from AS valid_from, v.previous AS previous";
 /** What a revision changed on a device: versions that start with it. */
 export const VERSIONS_OF_REVISION =
-  "MATCH (d:Device {id: $device})-[h:HAS_VERSION]->(v:Version) WHERE v.valid_from = $revision HINT (d JOIN h) JOIN v RETURN v.form AS form, v.valid_from AS valid_from";
+  "MATCH (d:Device {id: $device})-[h:HAS_VERSION]->(v:Version) WHERE v.valid_from = $revision HINT v JOIN (d JOIN h) RETURN v.form AS form, v.valid_from AS valid_from";
 
 /* ---- service links ---- */
 /** Links into a device at a revision, from the services that ever targeted it (TARGETS is short; items are many). */
 export const OWNS_INTO_DEVICE =
-  "MATCH (d:Device {id: $device})<-[t:TARGETS]-(s:Service) HINT (d JOIN t) JOIN s WITH DISTINCT s MATCH (s)-[l:OWNS]->(i:Item) WHERE l.device = $device AND l.valid_from <= $revision AND l.valid_to > $revision HINT (s JOIN l) JOIN i RETURN l.form AS form";
+  "MATCH (d:Device {id: $device})<-[t:TARGETS]-(s:Service)-[l:OWNS]->(i:Item) WHERE l.device = $device AND l.valid_from <= $revision AND l.valid_to > $revision HINT ((s JOIN l) JOIN (d JOIN t)) JOIN i WITH DISTINCT l RETURN l.form AS form";
 export const DEPENDS_INTO_DEVICE =
-  "MATCH (d:Device {id: $device})<-[t:TARGETS]-(s:Service) HINT (d JOIN t) JOIN s WITH DISTINCT s MATCH (s)-[l:DEPENDS_ON]->(i:Item) WHERE l.device = $device AND l.valid_from <= $revision AND l.valid_to > $revision HINT (s JOIN l) JOIN i RETURN l.form AS form";
+  "MATCH (d:Device {id: $device})<-[t:TARGETS]-(s:Service)-[l:DEPENDS_ON]->(i:Item) WHERE l.device = $device AND l.valid_from <= $revision AND l.valid_to > $revision HINT ((s JOIN l) JOIN (d JOIN t)) JOIN i WITH DISTINCT l RETURN l.form AS form";
 /** One scan for many devices. */
 export const OWNS_INTO_DEVICES =
   "MATCH (s:Service)-[l:OWNS]->(i:Item) WHERE l.device IN $devices AND l.valid_from <= $revision AND l.valid_to > $revision HINT (s JOIN l) JOIN i RETURN l.form AS form";
@@ -75,10 +77,10 @@ export const DEPENDANTS_OF_ITEM =
 export const SERVICES_AT =
   "MATCH (n:ServiceVersion) WHERE n.valid_from <= $revision AND n.valid_to > $revision RETURN n.service AS service, n.form AS form ORDER BY n.service";
 export const SERVICE_AT =
-  "MATCH (s:Service {id: $service})-[h:HAS_VERSION]->(n:ServiceVersion) WHERE n.valid_from <= $revision AND n.valid_to > $revision HINT (s JOIN h) JOIN n RETURN n.id AS id, n.form AS form";
+  "MATCH (s:Service {id: $service})-[h:HAS_VERSION]->(n:ServiceVersion) WHERE n.valid_from <= $revision AND n.valid_to > $revision HINT n JOIN (s JOIN h) RETURN n.id AS id, n.form AS form";
 /** Newest revision that changed an instance or its status. */
 export const SERVICE_REVISION =
-  "MATCH (s:Service {id: $service})-[h:HAS_VERSION]->(n:ServiceVersion) HINT (s JOIN h) JOIN n RETURN max(n.valid_from) AS revision";
+  "MATCH (s:Service {id: $service})-[h:HAS_VERSION]->(n:ServiceVersion) HINT n JOIN (s JOIN h) RETURN max(n.valid_from) AS revision";
 export const SERVICE_ENDS =
   "MATCH (n:ServiceVersion) WHERE n.valid_to <= $revision RETURN n.service AS service, max(n.valid_to) AS revision";
 export const KNOWN_SERVICES = "UNWIND $ids AS id MATCH (s:Service {id: id}) RETURN s.id AS service";
@@ -114,4 +116,4 @@ export const CONDITIONS = "MATCH (n:Condition) RETURN n.subject AS subject, n.fo
 export const EVIDENCE_ON_DEVICE =
   "MATCH (n:Evidence) WHERE n.device = $device RETURN n.revision AS revision, n.form AS form ORDER BY n.revision, n.id";
 export const EVIDENCE_ON_ITEM =
-  "MATCH (i:Item {id: $item})<-[e:EVIDENCE_OF]-(n:Evidence) HINT (i JOIN e) JOIN n RETURN n.revision AS revision, n.form AS form ORDER BY n.revision, n.id";
+  "MATCH (i:Item {id: $item})<-[e:EVIDENCE_OF]-(n:Evidence) HINT n JOIN (i JOIN e) RETURN n.revision AS revision, n.form AS form ORDER BY n.revision, n.id";

@@ -106,11 +106,11 @@ export const CONNECT: Readonly<Record<EdgeName, BatchStatement>> = {
  * `l.valid_to < 0` is never true. It keeps the list test behind the join, or it would run on every item of a fleet.
  */
 export const CLOSE: Readonly<Record<SpanEdge, string>> = {
-  owns: "MATCH (s:Service {id: $from})-[l:OWNS]->(b:Item) WHERE l.valid_to > $valid_to AND (b.id IN $to OR l.valid_to < 0) HINT (s JOIN l) JOIN b SET l.valid_to = $valid_to",
+  owns: "MATCH (s:Service {id: $from})-[l:OWNS]->(b:Item) WHERE l.valid_to > $valid_to AND (b.id IN $to OR l.valid_to < 0) HINT b JOIN (s JOIN l) SET l.valid_to = $valid_to",
   dependsOn:
-    "MATCH (s:Service {id: $from})-[l:DEPENDS_ON]->(b:Item) WHERE l.valid_to > $valid_to AND (b.id IN $to OR l.valid_to < 0) HINT (s JOIN l) JOIN b SET l.valid_to = $valid_to",
+    "MATCH (s:Service {id: $from})-[l:DEPENDS_ON]->(b:Item) WHERE l.valid_to > $valid_to AND (b.id IN $to OR l.valid_to < 0) HINT b JOIN (s JOIN l) SET l.valid_to = $valid_to",
   targets:
-    "MATCH (s:Service {id: $from})-[l:TARGETS]->(b:Device) WHERE l.valid_to > $valid_to AND b.id IN $to HINT (s JOIN l) JOIN b SET l.valid_to = $valid_to",
+    "MATCH (s:Service {id: $from})-[l:TARGETS]->(b:Device) WHERE l.valid_to > $valid_to AND b.id IN $to HINT b JOIN (s JOIN l) SET l.valid_to = $valid_to",
 };
 
 /** Bulk load into fresh tables: five times the rate of CREATE, only for a file that nobody reads yet. */

@@ -52,7 +52,7 @@ const policySchema = z
               .min(1)
               .optional()
               .describe(
-                "Plans with an operation of one of these classes. unknown-effects: the plan says that effects are not computed. opens-filter: an access list or routing policy permits something new, or may.",
+                "Plans with an operation of one of these classes. unknown-effects: the plan says that effects are not computed. opens-filter: an access list or routing policy permits something new, or may. no-check: the request turns off the state check, or excepts a wildcard or a table from it.",
               ),
             direction: z
               .array(z.enum(PLAN_DIRECTIONS))
@@ -78,10 +78,16 @@ const policySchema = z
               .literal("may-not-approve")
               .optional()
               .describe("Excludes the author, even if the policy lets authors approve."),
+            forbid: z.literal(true).optional().describe("Refuses the plan. Only with impact: [no-check]."),
           })
           .refine(
-            ({ approvals, groups, owners, author }) => (approvals ?? groups ?? owners ?? author) !== undefined,
-            "a rule must set approvals, groups, owners or author",
+            ({ approvals, groups, owners, author, forbid }) =>
+              (approvals ?? groups ?? owners ?? author ?? forbid) !== undefined,
+            "a rule must set approvals, groups, owners or author, or forbid",
+          )
+          .refine(
+            ({ forbid, impact }) => forbid === undefined || impact?.every((each) => each === "no-check") === true,
+            "forbid needs impact: [no-check], and no other class",
           )
           .refine(
             ({ teams, owners, approvals, groups, author }) =>

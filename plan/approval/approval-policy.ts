@@ -34,6 +34,8 @@ export interface ApprovalRule extends ApprovalNeeds {
   readonly owners?: number;
   /** Limits `owners` to these teams. */
   readonly teams?: readonly string[];
+  /** No approval is enough. Only for the class `no-check`. */
+  readonly forbid?: true;
 }
 
 /** So many people, and of each group so many of them. */
@@ -74,6 +76,14 @@ export function requirementOf(
     ...(Object.keys(groups).length === 0 ? {} : { groups }),
     ...(consent.length === 0 ? {} : { teams: Object.fromEntries(consent.map((each) => [each.team, each.approvals])) }),
   };
+}
+
+/** The names of the devices on which a rule forbids the plan. */
+export function forbiddenOn({ rules }: ApprovalPolicy, { direction, devices }: PlanInQuestion): readonly string[] {
+  const forbidding = rules.filter(({ forbid }) => forbid);
+  return devices
+    .filter((device) => forbidding.some((rule) => ruleApplies(rule, { direction, devices: [device] })))
+    .map(({ name }) => name);
 }
 
 /** Could the approvals that meet `fixed` fall short of `now`? Teams are not compared. */

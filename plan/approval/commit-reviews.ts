@@ -7,6 +7,8 @@ export interface CommitReviews {
   readonly policy: ApprovalPolicy;
   readonly needs: Requirement;
   readonly submitter: string;
+  /** The author of the pull request. */
+  readonly opener: string | undefined;
   /** The authors of each commit. At least one commit. */
   readonly commits: readonly (readonly string[])[];
   /** Those whose reviews count. */
@@ -24,9 +26,10 @@ export type ReviewCoverage =
   | { readonly kind: "waiting" | "impossible"; readonly progress: string; readonly candidates: readonly string[] };
 
 export function reviewCoverage(question: CommitReviews): ReviewCoverage {
-  const { policy, needs, submitter, commits, reviewers, approvers } = question;
+  const { policy, needs, submitter, opener, commits, reviewers, approvers } = question;
+  const plan = { policy, needs, submitters: [submitter], opener };
   const given = (people: readonly string[], authors: readonly string[]): readonly GivenApproval[] =>
-    people.flatMap((each) => approvalBy(each, { policy, needs, submitters: [submitter], authors }).own ?? []);
+    people.flatMap((each) => approvalBy(each, { ...plan, authors }).own ?? []);
   const suffice = (people: readonly string[], authors: readonly string[]): boolean =>
     stillNeeded(needs, given(people, authors)).approvals === 0;
   const all = commits.flat();
@@ -40,7 +43,7 @@ export function reviewCoverage(question: CommitReviews): ReviewCoverage {
   if (first === undefined) return { kind: "approved", mutual: reviewers.filter((each) => all.includes(each)) };
   const others = approvers.filter((each) => !reviewers.includes(each));
   const helps = (person: string, authors: readonly string[]): boolean => {
-    const { own, shortTeams } = approvalBy(person, { policy, needs, submitters: [submitter], authors });
+    const { own, shortTeams } = approvalBy(person, { ...plan, authors });
     return own !== undefined && isNeeded(needs, given(reviewers, authors), own, shortTeams);
   };
   const everybody = [...reviewers, ...others];

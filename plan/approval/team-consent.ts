@@ -74,14 +74,16 @@ interface AuthoredPlan {
   readonly policy: ApprovalPolicy | undefined;
   readonly needs: Requirement;
   readonly submitters: readonly string[];
-  /** Those of its commits. */
+  /** The author of its pull request, whom the Git host has authenticated. */
+  readonly opener: string | undefined;
+  /** Those of its commits. Anybody can put any name on a commit. */
   readonly authors: readonly string[];
 }
 
 /** What a person's approval is worth. `own` is undefined for an author whom no team needs. */
 export function approvalBy(
   approver: string,
-  { policy, needs, submitters, authors }: AuthoredPlan,
+  { policy, needs, submitters, opener, authors }: AuthoredPlan,
 ): { readonly own: GivenApproval | undefined; readonly shortTeams: readonly string[] } {
   const excluded = needs.author === "may-not-approve" ? [...submitters, ...authors] : [];
   const groups = policy === undefined ? [] : groupsOf(policy, approver);
@@ -89,10 +91,27 @@ export function approvalBy(
     policy === undefined ? [] : teamsNeedingAuthor(policy, needs.teams ?? {}, people);
   const shortTeams = shortWithout(excluded);
   if (!excluded.includes(approver)) return { own: { approver, groups }, shortTeams };
-  // A submitter states the commits' authors, and so could name their whole team to consent alone.
-  const ownTeams = submitters.includes(approver) ? shortWithout(submitters) : shortTeams;
+  // Other commit authors do not count: a member could name their whole team, and then consent alone.
+  const ownTeams = shortWithout([approver, ...submitters, ...(opener === undefined ? [] : [opener])]);
   const needed = groups.filter((group) => ownTeams.includes(group));
   return { own: needed.length === 0 ? undefined : { approver, groups: needed, teamsOnly: true }, shortTeams };
+}
+
+/** The remedy for each team that cannot consent, because too many of its members are authors of the commits. */
+export function blockedTeamNotes(plan: AuthoredPlan): readonly string[] {
+  const { policy, needs } = plan;
+  if (policy === undefined) return [];
+  const mayNotConsent = (team: string): readonly string[] =>
+    (membersOf(policy, team) ?? []).filter((member) => approvalBy(member, plan).own?.groups.includes(team) !== true);
+  return Object.entries(needs.teams ?? {}).flatMap(([team, count]) => {
+    const members = mayNotConsent(team);
+    if (members.length === 0 || teamsNeedingAuthor(policy, { [team]: count }, members).length === 0) return [];
+    const remedy =
+      membersOf(policy, team)?.length === 2
+        ? "Let one member open the pull request again, and the other review it"
+        : "Let a member open the pull request again, without the commits of those who will review it";
+    return `Team ${team} cannot consent, because its members are authors of the commits. ${remedy}.`;
+  });
 }
 
 /** The first reason of each of the first services. */

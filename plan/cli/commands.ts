@@ -6,6 +6,7 @@ import { UNMATCHED, hasAnyRule } from "../../codec/cli/pattern.ts";
 import type { LineChange } from "../../codec/cli/predict/predict.ts";
 import { stateOf } from "../../codec/cli/predict/state.ts";
 import { numbersIn, ownText, statementsIn } from "../../codec/cli/statements.ts";
+import { type CodedText, coded } from "../../model/coded-text.ts";
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import { groupBy } from "../../model/grouped.ts";
 import { type DataTree, childrenIn, findNode } from "../../model/tree.ts";
@@ -32,9 +33,9 @@ export interface Commands {
   readonly commands: readonly Command[];
   /** The lines whose effect and removal the dialect does not know. */
   readonly unmatched: readonly string[];
-  readonly warnings: readonly string[];
+  readonly warnings: readonly CodedText[];
   /** The places of new entries, and the reason for temporary lists and values. */
-  readonly affected: readonly string[];
+  readonly affected: readonly CodedText[];
   readonly gaps: readonly Gap[];
   /** The commands that interrupt a path which Tenure's session may use. */
   readonly cuts: readonly Gap[];
@@ -51,7 +52,7 @@ export interface Undo {
   readonly commands: readonly Command[];
   readonly gaps: readonly Gap[];
   /** Why some lines are not restored. */
-  readonly left: readonly string[];
+  readonly left: readonly CodedText[];
 }
 
 export type CommandDiagnosticCode = "cli-command";
@@ -83,7 +84,7 @@ export function commandsBetween(
       ...hiddenStateWarnings(script.task, edits),
       ...lists.warnings,
       ...refresh.warnings,
-      ...peerWarnings(script, refresh.channels),
+      ...peerWarnings(script),
     ],
     gaps: distinct([...script.gaps, ...replacementGaps(script, edits)]),
     cuts: distinct(script.cuts),
@@ -98,7 +99,9 @@ export function undoCommands(
   refused: readonly Command[] = [],
 ): Undo {
   const { script, stuck } = scheduleUndo(dialect, now, target, refused);
-  const left = Array.from(stuck, (each) => diagnosticOf(each).message);
+  const left = Array.from(stuck, ([edit, obstacle]) =>
+    coded("not-restored", [edit.action, quotedLine(edit)], diagnosticOf([edit, obstacle]).message),
+  );
   return {
     commands: [...joinedCommands(script.commands), ...refreshAfter(script).commands],
     gaps: distinct(script.gaps),
@@ -167,15 +170,14 @@ function distinct(gaps: readonly Gap[]): readonly Gap[] {
 }
 
 /** The configuration does not show which address of a subnet is the primary one. */
-function addressWarnings(edit: LineEdit, before: DataTree, after: DataTree): readonly string[] {
+function addressWarnings(edit: LineEdit, before: DataTree, after: DataTree): readonly CodedText[] {
   const kept = collidingAddresses(edit, after).find((line) => findNode(before, pathOf(line)) !== undefined);
   if (kept === undefined) return [];
-  return [
-    `if ${quotedLine(edit)} is the primary address of its subnet, the port may also lose ${JSON.stringify(shownLine(kept))}; check it afterwards`,
-  ];
+  const message = `if ${quotedLine(edit)} is the primary address of its subnet, the port may also lose ${JSON.stringify(shownLine(kept))}; check it afterwards`;
+  return [coded("primary-address", [quotedLine(edit), shownLine(kept)], message)];
 }
 
-function numberWarnings(edit: LineEdit, before: DataTree, after: DataTree): readonly string[] {
+function numberWarnings(edit: LineEdit, before: DataTree, after: DataTree): readonly CodedText[] {
   if (edit.pattern.kind !== "numbers" || (edit.action === "set" && findNode(before, edit.path) !== undefined))
     return [];
   if (!mayUseDefault(edit, edit.action === "set" ? before : after)) return [];
@@ -183,8 +185,10 @@ function numberWarnings(edit: LineEdit, before: DataTree, after: DataTree): read
   const listed = numbersText(numbersIn(edit.node));
   const hidden = edit.pattern.has.default;
   const usual = hidden === undefined ? "the default" : `the default (${String(hidden)})`;
-  if (edit.action === "set") return [`${subject} will be only ${listed}, instead of ${usual}`];
-  return [`${subject} returns to ${usual}, instead of only ${listed}`];
+  const values = [subject, listed];
+  if (edit.action === "set")
+    return [coded("only-numbers", values, `${subject} will be only ${listed}, instead of ${usual}`)];
+  return [coded("default-numbers", values, `${subject} returns to ${usual}, instead of only ${listed}`)];
 }
 
 /** False if the block is absent or contradicts the set's `%with` line, as an access port or a routed port does. */

@@ -2,6 +2,7 @@
 import { dialectOf } from "../../codec/cli/dialect.ts";
 import { type ExtraLine, extraLines, hasMatch } from "../../codec/cli/extra-reads.ts";
 import { hasSecret } from "../../codec/cli/statements.ts";
+import { type CodedText, coded } from "../../model/coded-text.ts";
 import { formatInstancePath, segmentKey } from "../../model/path.ts";
 import { type DataTree, findNode } from "../../model/tree.ts";
 import { type Operation, operationPath } from "../operation.ts";
@@ -51,18 +52,16 @@ export function unaskedDeleteProblem(
   const lines = unaskedDeletes(input, operations);
   if (lines.size === 0) return undefined;
   return (
-    `the plan would delete ${quoted(lines)}. Tenure reads such lines with separate commands, and the desired configuration ` +
+    `the plan would delete ${namesText(quoted(lines), MAX_NAMED)}. Tenure reads such lines with separate commands, and the desired configuration ` +
     `may predate that read. Nothing was sent. Accept them (see: tenure drift ${device}), or delete each one by name`
   );
 }
 
 /** For a device with a rollback timer. */
-export function ownUndoWarnings(trees: readonly DataTree[], operations: readonly Operation[]): readonly string[] {
-  const lines = extraOperations(trees, operations);
-  if (lines.size === 0) return [];
-  return [
-    `the device's rollback does not cover ${quoted(lines)}. If the plan fails, Tenure undoes that itself, and needs management access to do so`,
-  ];
+export function ownUndoWarnings(trees: readonly DataTree[], operations: readonly Operation[]): readonly CodedText[] {
+  const lines = quoted(extraOperations(trees, operations));
+  const message = `the device's rollback does not cover ${namesText(lines, MAX_NAMED)}. If the plan fails, Tenure undoes that itself, and needs management access to do so`;
+  return lines.length === 0 ? [] : [coded("outside-rollback", [lines], message)];
 }
 
 /** The present lines whose secret the operations overwrite or delete. No read shows it, so nothing can restore it. */
@@ -70,12 +69,12 @@ export function lostSecrets(before: DataTree, operations: readonly Operation[]):
   return new Map([...extraOperations([before], operations)].filter(([, line]) => hasSecret(line)));
 }
 
-export function lostSecretWarnings(before: DataTree, operations: readonly Operation[]): readonly string[] {
-  const lines = lostSecrets(before, operations);
-  return lines.size === 0 ? [] : [`if the plan fails, no undo can restore the secret of ${quoted(lines)}`];
+export function lostSecretWarnings(before: DataTree, operations: readonly Operation[]): readonly CodedText[] {
+  const lines = quoted(lostSecrets(before, operations));
+  const message = `if the plan fails, no undo can restore the secret of ${namesText(lines, MAX_NAMED)}`;
+  return lines.length === 0 ? [] : [coded("lost-secret", [lines], message)];
 }
 
-function quoted(lines: ReadonlyMap<Operation, ExtraLine>): string {
-  const texts = new Set(Array.from(lines.values(), ({ text }) => JSON.stringify(text)));
-  return namesText([...texts], MAX_NAMED);
+function quoted(lines: ReadonlyMap<Operation, ExtraLine>): readonly string[] {
+  return [...new Set(Array.from(lines.values(), ({ text }) => JSON.stringify(text)))];
 }

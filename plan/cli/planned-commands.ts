@@ -1,9 +1,12 @@
 /** What a plan section says about the commands for a CLI device. */
 import { type Dialect, dialectOf } from "../../codec/cli/dialect.ts";
+import { formatInstancePath } from "../../model/path.ts";
+import { type CodedText, coded } from "../../model/coded-text.ts";
 import { type Result, mapOk, ok } from "../../model/diagnostic.ts";
 import { PathIndex } from "../../model/paths/path-index.ts";
 import type { DataTree } from "../../model/tree.ts";
-import type { SectionEffect } from "../documents/plan-document.ts";
+import type { CodedEffect } from "../documents/plan-document.ts";
+import type { CliNotes } from "../documents/cli-notes.ts";
 import type { SectionCli } from "../documents/section-write.ts";
 import { type Operation, operationPath } from "../operation.ts";
 import {
@@ -17,7 +20,10 @@ import {
 import { lineEdits } from "./line-edits.ts";
 import { rivalHints } from "./rival-hints.ts";
 
-export interface PlannedCommands extends SectionCli, Pick<Commands, "affected" | "cuts"> {
+export interface PlannedCommands
+  extends Pick<SectionCli, "commands" | "written">,
+    CliNotes,
+    Pick<Commands, "affected" | "cuts"> {
   readonly gaps: readonly Gap[];
   readonly undoGaps: readonly Gap[];
 }
@@ -36,11 +42,11 @@ export function plannedCommands(
     const hints = unmatched.length === 0 ? undefined : rivalHints(dialect, before, after);
     const unsure = [
       ...unmatched.map((line) => unmatchedReason(line, hints?.get(line))),
-      ...undo.left.map((message) => `an undo by commands ${message}`),
+      ...undo.left.map((each) => ({ ...each, message: `an undo by commands ${each.message}` })),
     ];
     return {
       commands: commandLines(commands),
-      unsure: [...new Set(unsure)],
+      unsure: [...new Map(unsure.map((each) => [each.message, each])).values()],
       warnings,
       ...(written && { written }),
       affected,
@@ -51,9 +57,9 @@ export function plannedCommands(
   });
 }
 
-function unmatchedReason(line: string, hint: string | undefined): string {
+function unmatchedReason(line: string, hint: string | undefined): CodedText {
   const reason = `${JSON.stringify(line)} matches no pattern of the profile, so its effect and its undo are not known`;
-  return hint === undefined ? reason : `${reason} (${hint})`;
+  return coded("unmatched-line", [line], hint === undefined ? reason : `${reason} (${hint})`);
 }
 
 /** The author's order, unless the default order has fewer gaps. `written` is set only if the writer needs it. */
@@ -82,7 +88,7 @@ function inBestOrder(
 export function gapEffects(
   { gaps, undoGaps }: PlannedCommands,
   operations: readonly Operation[],
-): readonly SectionEffect[] {
+): readonly CodedEffect[] {
   const index = new PathIndex<string>();
   for (const operation of operations) index.add(operation.path, operationPath(operation));
   const nearest = (path: Gap["cause"]): readonly string[] => {
@@ -92,10 +98,15 @@ export function gapEffects(
   if (gaps.length === 0)
     return undoGaps
       .slice(0, 1)
-      .map(({ message }) => ({ kind: "gap", message: `an undo would have a gap: ${message}`, operations: [] }));
-  return gaps.map(({ message, cause }) => ({
+      .map((gap) => ({ kind: "gap", ...gapText("undo-gap", gap, "an undo would have a gap"), operations: [] }));
+  return gaps.map((gap) => ({
     kind: "gap",
-    message: `no order of commands avoids a gap: ${message}`,
-    operations: nearest(cause),
+    ...gapText("gap", gap, "no order of commands avoids a gap"),
+    operations: nearest(gap.cause),
   }));
+}
+
+function gapText(code: string, gap: Gap, heading: string): CodedText {
+  const values = [gap.code, formatInstancePath(gap.cause), gap.paths.map(formatInstancePath)];
+  return coded(code, values, `${heading}: ${gap.message}`);
 }

@@ -6,7 +6,7 @@ import type { DiscoveryRules } from "./profile/discovery-rules.ts";
 import type { ErrorRules } from "./profile/error-rules.ts";
 import type { ReadRules } from "./profile/read-rules.ts";
 import type { WriteRules } from "./profile/write-rules.ts";
-import { secretReturnOf } from "./secrets/secret-rule.ts";
+import { holdsSecret } from "./secrets/secret-rule.ts";
 import type { CliRules } from "./profile/cli-rules.ts";
 
 /** Data about one kind of device. Quirks are words here, never branches on a vendor's name. */
@@ -43,6 +43,7 @@ export interface DeviceProfile
   readonly quirks: DeviceQuirks;
 }
 
-export function isSecretLeaf(profile: DeviceProfile, node: DataSchemaNode): boolean {
-  return secretReturnOf(profile.quirks.secrets, node) !== undefined;
+/** With `text`, also whether that value of the leaf is a secret. */
+export function isSecretLeaf(profile: DeviceProfile, node: DataSchemaNode, text?: string): boolean {
+  return holdsSecret(profile.quirks.secrets, node, text);
 }

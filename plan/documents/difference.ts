@@ -26,7 +26,7 @@ const difference = z.strictObject({
 });
 export type Difference = Stored<typeof difference>;
 
-/** How a file comes to agree with a newer put. It uses an existing member, because earlier releases refuse new ones. */
+/** How a file comes to agree with a newer put. */
 export interface FileRemedy {
   /** What is newer. For a definition, the difference has its stored name as `service`. */
   readonly kind: "service" | "definition" | "removal";
@@ -49,7 +49,7 @@ export const putNotes = z.strictObject({
 });
 export type PutNotes = Stored<typeof putNotes>;
 
-/** A proposal has this, and a header does not, because earlier releases refuse new members there. */
+/** Known when a put is proposed, and not stored in its plan's header. */
 export interface PutDirectories {
   /** The origins that were put. Only if something is not corrected. */
   readonly directories?: readonly string[] | undefined;

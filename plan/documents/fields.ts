@@ -19,6 +19,10 @@ export const digest = z.string("a SHA-256 digest in hex").check(z.regex(/^[0-9a-
 /** A flag that Tenure writes only as `true`. The published format also allows `false`. */
 export const marker = flag as z.ZodMiniType<true>;
 
+/** The meaning of a sentence, as in `model/coded-text.ts`. */
+export const codeValues = z.array(z.union([text, texts]));
+export const codes = z.array(z.strictObject({ code: text, values: codeValues }));
+
 /** A value that only a YANG schema or a service definition can validate. */
 export const anyJson = z.unknown() as z.ZodMiniType<PlainJson>;
 

@@ -49,14 +49,15 @@ export const finding = z.discriminatedUnion("kind", [
   }),
   /**
    * A node outside the managed scope. `differs`: it is desired, but deactivated on the device. `unverified`: it is
-   * desired, but cannot be compared. `deleted`: the operations delete it.
+   * desired, but cannot be compared. `deleted`: the operations delete it. `changed`: its content is not the
+   * accepted one.
    */
   z.strictObject({
     kind: z.literal("unmanaged"),
     path,
     reason: z.enum(UNMANAGED_REASONS),
     message: text,
-    effect: optional(z.enum(["differs", "unverified", "deleted"])),
+    effect: optional(z.enum(["differs", "unverified", "deleted", "changed"])),
   }),
   z.strictObject({ kind: z.literal("read-warning"), code: text, path, message: text, count }),
   /** A service gives this secret as a literal, which its stored document keeps. */

@@ -4,6 +4,7 @@ import { complianceFindings } from "./compliance-findings.ts";
 import { putNotes } from "./difference.ts";
 import { anyJson, byName, count, described, digest, flag, marker, optional, text, texts } from "./fields.ts";
 import { fileEdits } from "./file-edits.ts";
+import { subjects } from "./health-check-schema.ts";
 import { procedureTerms } from "./procedure-terms.ts";
 import { sourceChange } from "./source-change.ts";
 import { teamConsent } from "./team-consent.ts";
@@ -146,6 +147,20 @@ export const headerSchema = z.strictObject({
   allowUnrelated: described(flag, "Configuration elsewhere may change between plan and apply."),
   includeDrift: described(flag, "The plan also corrects other drift on its devices."),
   approval: approvalRequirement,
+  expectLoss: optional(texts, "The prefixes, peers and ports whose loss is intended. No check fails for them."),
+  expectGain: optional(
+    texts,
+    "The prefixes that may be newly advertised, and the external peers that may be sent any.",
+  ),
+  noCheck: optional(marker, "The default state check is turned off."),
+  neighbors: optional(
+    z.strictObject({
+      names: described(texts, "The devices that the state check reads besides the changed ones."),
+      unchecked: optional(texts, "The neighbors that a transaction does not read, because it has too many."),
+      farEnds: described(z.array(z.extend(subjects, { name: text })), "The ends of the links that may go down."),
+      prefixes: described(texts, "The subnets of those links, and of links that are renumbered."),
+    }),
+  ),
   agent: optional(text, "The agent that proposed the change."),
   window: optional(
     z.strictObject({ at: optional(text), until: text }),

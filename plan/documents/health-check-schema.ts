@@ -1,6 +1,6 @@
 /** The stored form of a health check. */
 import * as z from "zod/mini";
-import { count, marker, optional, text, texts } from "./fields.ts";
+import { count, described, marker, optional, text, texts } from "./fields.ts";
 import { MONITORED_KINDS } from "./monitored-kinds.ts";
 
 /** Everything of this kind that is up before the change must be up after it. */
@@ -61,9 +61,36 @@ export const countTerms = {
 
 export const countsOnly = optional(marker, "The device reports counts of routes and prefixes, but not the prefixes.");
 
+export const subjects = z.strictObject({ interfaces: texts, sessions: texts });
+
+/** A name in these lists is that of a table, a session or a port, or `*`. */
+export const reach = z.strictObject({
+  ports: described(texts, "The ports that the change touches."),
+  cuts: described(texts, "The sessions and adjacencies that it could cut without a sign before their timers end."),
+  filters: described(texts, "The sessions whose routes it could reject, in a way that is not predicted."),
+  policies: optional(texts, "The sessions whose inbound policy it changes."),
+  severs: described(texts, "The sessions over the ports that it takes down."),
+  announces: optional(texts, "The prefixes that it originates in BGP."),
+  opens: optional(texts, "The sessions whose outbound policy it opens for ranges that the review lists."),
+  removesVrfs: optional(texts, "The VRFs that it removes, with their routes."),
+  movesOverlay: optional(marker, "It removes a member of a VPN or EVPN, so the counts of those routes may fall."),
+  movesRoutes: optional(marker, "Routes may change, so the tables need time to settle."),
+});
+
 /** The comparison of a device's state tables before and after the change. */
 export const stateTerms = z.strictObject({
   onLoss: z.enum(["undo", "report"]),
+  isDefault: optional(
+    marker,
+    "Nobody asked for it by name, so a table that is unreadable before the write stops nothing.",
+  ),
+  noTables: optional(marker, "The device has no supported state model, so it is not checked."),
+  reach: optional(
+    reach,
+    "What the change could harm. Absent for an inert change, and in plans of releases up to 0.30.",
+  ),
+  isDrain: optional(marker, "The change is a drain, which is meant to end the sessions over its ports."),
+  fixedHold: optional(marker, "The request gives the hold time, so the check does not wait for evidence."),
   /** Tables and rows that may change. `*` is a wildcard. */
   except: texts,
   /** Further devices that are compared, and not written to. */

@@ -10,6 +10,7 @@ export type CheckSubject = StayUpCheck | StatusCheck | PrefixCheck | PathCheck;
 export type CheckTiming = Stored<typeof schemas.checkTiming>;
 export type HealthCheck = Stored<typeof schemas.healthCheck>;
 export type StateTerms = Stored<typeof schemas.stateTerms>;
+export type Reach = Stored<typeof schemas.reach>;
 export type MonitoredKind = StatusCheck["of"];
 
 export function longestTiming(timings: readonly CheckTiming[]): Required<CheckTiming> {

@@ -4,6 +4,7 @@
  * (plan id, times, people, revision numbers) stands in them. Hashing is done by activities, never here.
  */
 import serialize from "canonicalize";
+import { type Coded, meaningOf } from "../../model/coded-text.ts";
 import { compareText } from "../../model/compare-text.ts";
 import { sortFindings } from "../finding.ts";
 import { countImpact } from "../impact.ts";
@@ -41,8 +42,11 @@ export interface PlanSection extends Omit<Stored<typeof section.sectionSchema>, 
 export type ServiceLine = Stored<typeof section.serviceLine>;
 export type SectionService = Stored<typeof section.sectionService>;
 export type SectionEffect = Stored<typeof section.sectionEffect>;
+/** Of a new plan. */
+export type CodedEffect = SectionEffect & Coded;
 
-export interface SectionInput extends Omit<PlanSection, "format" | "operations" | "impact"> {
+export interface SectionInput extends Omit<PlanSection, "format" | "hasCodes" | "operations" | "impact" | "effects"> {
+  readonly effects?: readonly CodedEffect[];
   /** Ordered, attributed, classified. */
   readonly operations: readonly Operation[];
 }
@@ -55,6 +59,7 @@ export function planSection({ effects = [], ...input }: SectionInput): PlanSecti
     ...input,
     ...(effects.length === 0 ? {} : { effects }),
     format: sectionFormat,
+    hasCodes: true,
     operations: input.operations.map(operationToDocument),
     services: sortBy(input.services, ({ service }) => service).map((each) => ({
       ...each,
@@ -74,6 +79,11 @@ export function computedEffects<Effect extends Pick<SectionEffect, "kind">>(
   effects: readonly Effect[] = [],
 ): readonly Effect[] {
   return effects.filter(({ kind }) => kind !== "unknown");
+}
+
+/** What an approval covers of the effects. */
+export function effectMeanings(effects?: readonly SectionEffect[]): readonly (readonly string[])[] {
+  return computedEffects(effects).map((effect) => [effect.kind, meaningOf(effect), ...effect.operations]);
 }
 
 /** Without the notes that a filter's change has no effect. */

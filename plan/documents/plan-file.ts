@@ -6,7 +6,7 @@ import serialize from "canonicalize";
 import * as z from "zod/mini";
 import { type Result, failure } from "../../model/diagnostic.ts";
 import { type Stored, byName, described, digest, text } from "./fields.ts";
-import { type OnUnknown, readForm } from "./read-form.ts";
+import { readForm } from "./read-form.ts";
 
 export const planFileFormat = "tenure-plan-file/2";
 
@@ -30,12 +30,12 @@ export function provenPart({ sha256: _own, ...rest }: Omit<PlanFile, "sha256"> &
 }
 
 /** Errors: `document-syntax`, `document-form`. That digests are right is for the caller to prove. */
-export function parsePlanFile(content: string, onUnknown?: OnUnknown): Result<PlanFile> {
+export function parsePlanFile(content: string): Result<PlanFile> {
   let value: unknown;
   try {
     value = JSON.parse(content);
   } catch {
     return failure([{ code: "document-syntax", severity: "error", message: "the file is not valid JSON", places: [] }]);
   }
-  return readForm(planFileSchema, value, onUnknown);
+  return readForm(planFileSchema, value);
 }

@@ -5,7 +5,7 @@ import { type Diagnostic, type Result, failure } from "../../model/diagnostic.ts
 import type { Stored } from "./fields.ts";
 import { headerSchema } from "./header-schema.ts";
 import { type Digest, type PlanHeader, type PlanSection, headerFormat, sectionFormat } from "./plan-document.ts";
-import { type OnUnknown, readForm } from "./read-form.ts";
+import { readForm } from "./read-form.ts";
 import { sectionSchema } from "./section-schema.ts";
 
 /** A compiled schema checks several times faster. From this many characters on, that repays the time to compile it. */
@@ -15,7 +15,6 @@ export interface ReadOptions {
   /** The digest that was promised and the one that the bytes have, computed by the caller. */
   readonly expected: Digest;
   readonly actual: Digest;
-  readonly onUnknown?: OnUnknown;
 }
 
 export type PlanDocumentCode = "document-digest" | "document-syntax" | "document-format" | "document-form";
@@ -56,7 +55,7 @@ function parseDocument<Schema extends z.ZodMiniType>(
   if (serialize(value) !== bytes) {
     return refused("document-syntax", "the document is not in canonical form", "canonical JSON (RFC 8785)");
   }
-  return readForm(bytes.length < LARGE_DOCUMENT ? schema : z.compile(schema), value, check.onUnknown);
+  return readForm(bytes.length < LARGE_DOCUMENT ? schema : z.compile(schema), value);
 }
 
 function refused(code: PlanDocumentCode, message: string, expected: string): Result<never> {

@@ -6,15 +6,8 @@ import type { Stored } from "./fields.ts";
 
 const TYPES: Readonly<Record<string, string>> = { string: "a string", boolean: "true or false", array: "an array" };
 
-/** Receives the path of each unknown member, which is then no error. Only for readers that show a document. */
-export type OnUnknown = (path: string) => void;
-
 /** Returns the value itself: zod's copy has another order of members. Errors: `document-form`, in the order of paths. */
-export function readForm<Schema extends z.ZodMiniType>(
-  schema: Schema,
-  value: unknown,
-  onUnknown?: OnUnknown,
-): Result<Stored<Schema>> {
+export function readForm<Schema extends z.ZodMiniType>(schema: Schema, value: unknown): Result<Stored<Schema>> {
   const { error } = z.safeParse(schema, value, { error: expectedForm, reportInput: true });
   if (error === undefined) return ok(value as Stored<Schema>);
   const problems = error.issues.flatMap((issue) =>
@@ -25,10 +18,6 @@ export function readForm<Schema extends z.ZodMiniType>(
       }),
     ),
   );
-  if (onUnknown !== undefined && error.issues.every(({ code }) => code === "unrecognized_keys")) {
-    for (const { path } of problems) onUnknown(path);
-    return ok(value as Stored<Schema>);
-  }
   return failure(problems.sort((a, b) => compareText(a.path, b.path)).map(formProblem));
 }
 

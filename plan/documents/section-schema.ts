@@ -1,9 +1,9 @@
 /** The stored form of a plan's section: what the plan does on one device. */
 import * as z from "zod/mini";
 import { IMPACT_CLASSES, COUNTED_CLASSES, type CountedClass } from "../operation.ts";
-import { anyJson, count, described, digest, marker, optional, text, texts } from "./fields.ts";
+import { anyJson, codeValues, count, described, digest, marker, optional, text, texts } from "./fields.ts";
 import { finding } from "./finding-schema.ts";
-import { healthCheck, stateTerms } from "./health-check-schema.ts";
+import { healthCheck, stateTerms, subjects } from "./health-check-schema.ts";
 import { cause, insert } from "./operation-parts.ts";
 import { credentialsSwitch, operationLines, sectionCli, sectionWrite } from "./section-write.ts";
 
@@ -53,7 +53,7 @@ export const serviceLine = z.discriminatedUnion("kind", [
     keptBy: z.array(z.strictObject({ service: text, relation: z.enum(["owns", "depends"]), path: optional(path) })),
     /** Items that keep it: leafrefs that point at it, or what stays in it, the first few of them. Absent where edges do. */
     heldBy: optional(texts),
-    /** `holds-others`: something below it stays. `holds-unowned`: it has children that nobody owns (scope node). `released`: by `service remove --keep`. */
+    /** `holds-others`: something below it stays. `holds-unowned`: it has children that nobody owns (scope node). `released`: by `service remove --keep`. `existed`: before the service. `replaced`: it took the place of such a node. */
     reason: z.enum([
       "owned",
       "depended-on",
@@ -62,6 +62,8 @@ export const serviceLine = z.discriminatedUnion("kind", [
       "holds-others",
       "holds-unowned",
       "released",
+      "existed",
+      "replaced",
     ]),
     setBy: text,
     value: optional(anyJson),
@@ -103,9 +105,11 @@ export const sectionEffect = z.strictObject({
   /**
    * A resource kind, or `reference` for another node that is still referred to. On a CLI device also `gap` between its
    * commands, `policy` for the peers of a changed filter, `session` for Tenure's own. On any device, `login` for
-   * Tenure's credentials, `filter` for the comparison of a filter, `unsaved` for accepted drift, and `unknown` for changes whose effect is not computed.
+   * Tenure's credentials, `filter` for the comparison of a filter, `outage` for a drain or shutdown, `unsaved` for accepted drift, and `unknown` for changes whose effect is not computed.
    */
   kind: text,
+  code: optional(text, "With the values, what an approval covers. The wording of the message can change."),
+  values: optional(codeValues),
   message: text,
   /** The paths of the operations behind it, which are `disruptive`. None if it affects nothing that existed. */
   operations: texts,
@@ -116,6 +120,7 @@ const classCounts = Object.fromEntries(COUNTED_CLASSES.map((impact) => [impact, 
 
 export const sectionSchema = z.strictObject({
   format: z.literal("tenure-plan-section/1"),
+  hasCodes: optional(marker, "Effects and the warnings about commands have codes. Absent up to release 0.30."),
   device: described(text, "The immutable device id."),
   /** The present name of the device. */
   name: text,
@@ -138,6 +143,7 @@ export const sectionSchema = z.strictObject({
   validationPolicy: optional(digest, "The validation policy applied to the findings."),
   /** Absent in sections stored before commit classes existed: those were all two-phase over NETCONF. */
   write: optional(sectionWrite),
+  savesDrift: optional(marker, "The save after the change also makes the drift in the findings permanent."),
   cli: optional(sectionCli, "The commands for a CLI device."),
   credentials: optional(credentialsSwitch, "The references to Tenure's credentials before and after the plan."),
   effects: optional(
@@ -145,6 +151,7 @@ export const sectionSchema = z.strictObject({
     "What the plan takes away or opens. The operations at the listed paths also have the impact class disruptive.",
   ),
   checks: optional(z.array(healthCheck), "Health checks that must pass before the change is confirmed."),
-  state: optional(stateTerms, "The requested comparison of operational state before and after the change."),
+  state: optional(stateTerms, "The comparison of operational state before and after the change."),
+  takesDown: optional(subjects, "The ports and sessions that it shuts down or removes. No state check requires them."),
   deletedPrefixes: optional(texts, "Of the static routes and addresses that it deletes. No state check requires them."),
 });

@@ -1,7 +1,7 @@
 /** How a device will be written. Part of its plan section, and so of the approved digest. */
 import * as z from "zod/mini";
 import { COMMIT_CLASSES, WRITE_SEQUENCES } from "../device/write-sequence.ts";
-import { type Stored, described, marker, optional, text, texts } from "./fields.ts";
+import { type Stored, codes, described, marker, optional, text, texts } from "./fields.ts";
 
 export const sectionWrite = z.strictObject({
   /** Provider name: `netconf`, `gnmi` or `restconf`. */
@@ -20,7 +20,9 @@ export type CredentialsSwitch = Stored<typeof credentialsSwitch>;
 export const sectionCli = z.strictObject({
   commands: described(texts, "In the order of sending, indented by mode, with secrets masked."),
   unsure: described(texts, "Why an undo by commands may fail."),
+  unsureCodes: optional(codes, "One for each sentence of unsure."),
   warnings: texts,
+  warningCodes: optional(codes, "One for each warning."),
   written: optional(
     texts,
     "The paths of changed lines in their author's order, if that decides the order of commands.",

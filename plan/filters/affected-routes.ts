@@ -1,6 +1,7 @@
 /** The present routes that a change of routing policy affects. They change by themselves, so no approval covers them. */
 import { groupBy } from "../../model/grouped.ts";
 import type { Steps } from "../../model/steps.ts";
+import type { ForeignAggregate, Leak } from "../state/predict-leaks.ts";
 import type { StateRow } from "../state/tables.ts";
 import { inVrf } from "../state/totals.ts";
 import { namesText } from "../text/value-text.ts";
@@ -15,14 +16,28 @@ export interface AffectedRoutes {
   /** Sentences without their period. */
   readonly notes: readonly string[];
   readonly losses: readonly RouteLoss[];
+  readonly leaks?: readonly Leak[];
+  readonly aggregates?: readonly ForeignAggregate[];
 }
 
 /** Prefixes that a state check would miss. */
 export interface RouteLoss {
-  readonly table: "bgp-sent" | "bgp-received";
+  /** `routes`: the prefixes would be discarded, and the row is the route that they use now. `bgp`: they are not known. */
+  readonly table: "bgp-sent" | "bgp-received" | "routes" | "bgp" | "interfaces";
   readonly row: StateRow;
   readonly prefixes: readonly string[];
   readonly isCertain: boolean;
+  /** The session ends with a port that the plan takes down. */
+  readonly isSevered?: true;
+  /** The new policy is certain to reject them, but they may have another source. */
+  readonly isRejected?: true;
+  /** The plan deletes their static route or address. `interfaces`: the port keeps a part of that subnet. */
+  readonly isDeleted?: true;
+  /** `routes`: a new static route takes the prefix over this port, where no route for it leads today. */
+  readonly newPort?: string;
+  /** Of a lost session: a relative clause. */
+  readonly cause?: string;
+  readonly peerAs?: number;
 }
 
 type Effect =
@@ -79,7 +94,7 @@ function effectOnPassing(change: RoutingChange, { direction }: Session, prefix: 
   return undefined;
 }
 
-/** Outbound it is never certain: BGP may not have this route of the routing table. */
+/** Outbound it is never certain: BGP has further rules, such as that of the community no-export. */
 function effectOnOther(change: RoutingChange, { direction }: Session, prefix: string): Effect | undefined {
   const fates = change.fatesOfPrefix(prefix);
   if (fates.has("permitted") && fates.size === 1 && direction === "in") return "permitted";
@@ -88,14 +103,15 @@ function effectOnOther(change: RoutingChange, { direction }: Session, prefix: st
 
 /** A check ignores what is sent to an internal peer, and to the peer that supplies it. A rejected route may have another path. */
 function lossOf({ routes, effect, prefixes }: Finding): readonly RouteLoss[] {
-  const { row, session, isInternal, supplied, isOnlyCounted } = routes;
+  const { row, session, isInternal, supplied } = routes;
   if (row === undefined || (effect !== "denied" && effect !== "may be denied")) return [];
-  if (session.direction === "in") return [{ table: "bgp-received", row, prefixes, isCertain: false }];
+  if (session.direction === "in")
+    return [
+      { table: "bgp-received", row, prefixes, isCertain: false, ...(effect === "denied" && { isRejected: true }) },
+    ];
   const own = new Set(prefixesIn(supplied));
   const lost = isInternal === true ? [] : prefixes.filter((prefix) => !own.has(prefix));
-  // A count may fall by its tolerance.
-  const isCertain = effect === "denied" && isOnlyCounted !== true;
-  return lost.length === 0 ? [] : [{ table: "bgp-sent", row, prefixes: lost, isCertain }];
+  return lost.length === 0 ? [] : [{ table: "bgp-sent", row, prefixes: lost, isCertain: effect === "denied" }];
 }
 
 function peersText(sessions: readonly Session[]): string {
@@ -104,7 +120,7 @@ function peersText(sessions: readonly Session[]): string {
 
 /** Peers with the same prefixes share a sentence. */
 function findingNotes(findings: readonly Finding[]): readonly string[] {
-  const keyOf = ({ routes, effect, prefixes }: Finding): string => [routes.session.direction, effect, prefixes].join();
+  const keyOf = (finding: Finding): string => [sentence(finding, "", false), finding.prefixes].join();
   return groupBy(findings, keyOf).map((same) => {
     const sessions = same.map(({ routes }) => routes.session);
     return sentence(same[0], peersText(sessions), sessions.length > 1);
@@ -116,16 +132,35 @@ function sentence({ routes, effect, prefixes }: Finding, peers: string, areSever
   const [is, it, its] = prefixes.length === 1 ? ["is", "it", "its"] : ["are", "them", "their"];
   const isInbound = routes.session.direction === "in";
   const will = effect.startsWith("may") ? "may" : "will";
+  const sent = `${peers} ${areSeveralPeers ? "are" : "is"} sent`;
   if (effect.endsWith("permitted"))
     return isInbound
       ? `${names} ${is} rejected from ${peers} today, and ${will} be accepted`
-      : `${names} ${is} in the routing table today, and may now be sent to ${peers}`;
-  const today = isInbound
-    ? `${names} ${is} accepted from ${peers} today`
-    : `${peers} ${areSeveralPeers ? "are" : "is"} sent ${names} today`;
+      : `${sent} ${prefixCount(new Set(prefixesIn(routes.passing)).size)} today, and will be sent up to ${prefixes.length} more: ${bySource(routes, prefixes)}`;
+  const today = isInbound ? `${names} ${is} accepted from ${peers} today` : `${sent} ${names} today`;
   if (effect === "unknown") return `${today}, and the effect on ${it} is unknown`;
   if (effect.endsWith("modified")) return `${today}, and ${its} attributes ${will} change`;
   return `${today}, and ${will} ${isInbound ? "be rejected" : `lose ${it}`}`;
+}
+
+function prefixCount(count: number): string {
+  return count === 1 ? "1 prefix" : `${count} prefixes`;
+}
+
+/** A default route first, then the routes of external peers, because those make a leak. */
+function bySource(
+  { sources = new Map<string, readonly string[]>() }: SessionRoutes,
+  prefixes: readonly string[],
+): string {
+  const defaults = prefixes.filter((prefix) => prefix.endsWith("/0"));
+  let rest = new Set(prefixes).difference(new Set(defaults));
+  const learned: string[] = [];
+  for (const [peer, accepted] of sources) {
+    const others = rest.difference(new Set(accepted));
+    if (others.size < rest.size) learned.push(`${rest.size - others.size} learned from ${peer}`);
+    rest = others;
+  }
+  return [...defaults, ...learned, ...(rest.size === 0 ? [] : [namesText([...rest], SHOWN_PREFIXES)])].join(", ");
 }
 
 function problemNotes(listed: readonly SessionRoutes[]): readonly string[] {

@@ -89,8 +89,14 @@ export interface FilterChange extends Difference {
   readonly event?: string | undefined;
   /** The changed nodes behind it. */
   readonly paths: readonly InstancePath[];
+  /** Those of `paths` that have further effects, of which the comparison says nothing. */
+  readonly partlyExplained?: readonly InstancePath[] | undefined;
+  /** The routes that it permits are withheld, as by the suppress map of an aggregate. */
+  readonly isSuppressing?: boolean | undefined;
   /** What it permits is selected for policy routing or NAT. Other packets are forwarded as usual. */
   readonly isSelector?: boolean | undefined;
+  /** Its sessions did not exist, so it takes nothing away. */
+  readonly isNew?: boolean | undefined;
   /** The changes at its users say all that follows from it, so a plan leaves it out. */
   readonly isCovered?: boolean | undefined;
   /** Nothing uses it both before and after. An edited access list never counts, because a server may name it. */
@@ -107,4 +113,6 @@ export interface FilterChanges {
   /** Each filter that is edited, attached or detached, by itself. */
   readonly filters: readonly FilterChange[];
   readonly routing: readonly RoutingChange[];
+  /** The nodes of new BGP peers, which have no session to reset. */
+  readonly newPeers?: readonly InstancePath[] | undefined;
 }

@@ -46,6 +46,7 @@ export function summaryText(heading: string, findings: readonly string[]): strin
 function verbOf(change: FilterChange | RoutingChange): string {
   const direction = "sessions" in change ? change.sessions[0]?.direction : undefined;
   if (direction !== undefined) return VERBS[direction];
+  if (change.isSuppressing === true) return "suppresses";
   return change.isSelector === true ? "selects" : "permits";
 }
 

@@ -10,8 +10,8 @@ import type { RoutingChange, Session } from "./filter-change.ts";
 
 export interface RouteSources {
   readonly tables: TableSource;
-  /** Without `known`, the device lists no routing table, and a state check compares only its counts. */
-  readonly prefixes: PeerPrefixSource & Partial<Pick<PrefixSource, "known">>;
+  /** Without `routes`, the device lists no routing table, and a state check compares only its counts. */
+  readonly prefixes: PeerPrefixSource & Partial<Pick<PrefixSource, "routes" | "bgpTable">>;
   /** The name of the default VRF in the tables, if it has one there. */
   readonly defaultVrf?: () => Promise<string | undefined>;
 }
@@ -35,10 +35,10 @@ export interface SessionRoutes {
   readonly isInternal?: boolean;
   /** Outbound, if the change may deny routes: the prefixes accepted from that peer. */
   readonly supplied?: Listed | undefined;
-  /** If the change may permit routes: the prefixes before the import policy, or the routing table. */
+  /** If the change may permit routes: the prefixes before the import policy, or the BGP table. */
   readonly offered?: Listed | undefined;
-  /** A state check compares counts in place of these prefixes. */
-  readonly isOnlyCounted?: boolean;
+  /** With the BGP table: the prefixes accepted from each external peer, as far as they were listed. */
+  readonly sources?: ReadonlyMap<string, readonly string[]>;
 }
 
 /** A session that is not established has no routes, and is left out. It does not throw. */
@@ -46,9 +46,9 @@ export async function listRoutes(
   changes: readonly RoutingChange[],
   reader: RouteReader,
 ): Promise<readonly SessionRoutes[]> {
-  const changed = changes.filter(({ verdict }) => verdict !== "same");
+  const changed = changes.filter(({ verdict, isNew }) => verdict !== "same" && isNew !== true);
   const wanted = changed.flatMap((change) => change.sessions.map((session) => ({ change, session })));
-  const listsTable = reader.prefixes.known !== undefined;
+  const listsTable = reader.prefixes.bgpTable !== undefined;
   const needed = new Set(wanted.flatMap((each) => neededTables(each, listsTable)));
   const tables = await collectTables((name) => (needed.has(name) ? reader.tables(name) : undefined), reader.describe);
   const defaultVrf = await reader.defaultVrf?.().catch(() => undefined);
@@ -65,6 +65,8 @@ function neededTables({ change, session }: Subject, listsTable: boolean): readon
   return ["bgp", "bgp-received", "bgp-sent", ...(change.mayOpen && listsTable ? (["routes"] as const) : [])];
 }
 
+/** Each costs a command. */
+const MOST_SOURCES = 8;
 const NO_COUNT = "the device reports no count";
 
 class Lister {
@@ -98,14 +100,28 @@ class Lister {
   async #established({ change, session }: Subject, scope: PeerScope, isInternal: boolean): Promise<SessionRoutes> {
     const kind = session.direction === "in" ? "received" : "sent";
     const passing = await this.#ofPeer(kind, scope);
-    const isOnlyCounted = this.#reader.prefixes.known === undefined;
-    const routes = { change, session, passing, row: this.#rowOf(kind, scope), isInternal, isOnlyCounted };
+    const routes = { change, session, passing, row: this.#rowOf(kind, scope), isInternal };
     if ("problem" in passing) return routes;
     if (session.direction === "in")
       return { ...routes, offered: change.mayOpen ? await this.#prePolicy(scope, passing.prefixes.length) : undefined };
     const mayDeny = change.denies.length > 0 || change.verdict === "unknown";
     const supplied = mayDeny && !isInternal ? await this.#ofPeer("received", scope) : undefined;
-    return { ...routes, supplied, offered: change.mayOpen ? await this.#routingTable(scope) : undefined };
+    const offered = change.mayOpen ? await this.#bgpTable(scope) : undefined;
+    if (offered === undefined || "problem" in offered) return { ...routes, supplied, offered };
+    return { ...routes, supplied, offered, sources: await this.#sources(scope) };
+  }
+
+  async #sources({ vrf, family }: RouteScope): Promise<ReadonlyMap<string, readonly string[]>> {
+    const external = (tableIn(this.#tables, "bgp").rows ?? []).filter(({ internal }) => internal !== true);
+    const scopes = external
+      .map(({ key }) => ({ peer: keyParts(key).name, vrf, family }))
+      .filter((scope) => Number(this.#rowOf("received", scope)?.value) > 0);
+    const sources = new Map<string, readonly string[]>();
+    for (const scope of scopes.slice(0, MOST_SOURCES)) {
+      const listed = await this.#ofPeer("received", scope);
+      if ("prefixes" in listed) sources.set(scope.peer, listed.prefixes);
+    }
+    return sources;
   }
 
   #rowOf(kind: "received" | "sent", { peer, vrf, family }: PeerScope): StateRow | undefined {
@@ -131,13 +147,14 @@ class Lister {
     }
   }
 
-  async #routingTable({ vrf, family }: RouteScope): Promise<Listed | undefined> {
-    const { known } = this.#reader.prefixes;
-    if (known === undefined) return undefined;
+  /** No table counts its prefixes, but nearly all of them are in the routing table. */
+  async #bgpTable({ vrf, family }: RouteScope): Promise<Listed | undefined> {
+    const { bgpTable } = this.#reader.prefixes;
+    if (bgpTable === undefined) return undefined;
     const counts = tableIn(this.#tables, "routes");
     const total = totalsOf(counts).find((each) => isSameScope(each, { name: "", vrf, detail: family, family }));
     if (total === undefined) return { problem: counts.problem ?? NO_COUNT };
-    return this.#list(total.key, sumOf(total.rows), () => known({ vrf, family }));
+    return this.#list(total.key, sumOf(total.rows), () => bgpTable({ vrf, family }));
   }
 
   #list(key: string, size: number, read: () => Promise<readonly string[]>): Promise<Listed> {

@@ -5,15 +5,34 @@ import type { CheckStep, Round, Step } from "../documents/procedure-terms.ts";
 import { drainedReadOf } from "../procedure/drained-checks.ts";
 import { isTemporary, revertOf, stepText } from "../procedure/steps.ts";
 import { compareNames, deviceRanges } from "../review/device-ranges.ts";
-import { exceptAdvice } from "../state/except-hint.ts";
-import { isExcepted } from "../state/expected-state.ts";
-import { PrefixNames, prefixName } from "../state/prefix-names.ts";
+import { lossAdvice } from "../state/except-hint.ts";
+import { areAllStated, isExcepted } from "../state/expected-state.ts";
+import { PrefixNames, statedName } from "../state/prefix-names.ts";
+import { statedOn } from "../state/stated-losses.ts";
 import { keyParts } from "../state/totals.ts";
-import { counted } from "../text/value-text.ts";
+import { counted, namesText } from "../text/value-text.ts";
 import type { AffectedRoutes, RouteLoss } from "./affected-routes.ts";
 
-export interface DeviceRoutes extends Pick<PlanSection, "name" | "state" | "deletedPrefixes"> {
+export interface DeviceRoutes extends Pick<PlanSection, "name" | "state" | "deletedPrefixes" | "takesDown"> {
   readonly routes: AffectedRoutes;
+  readonly expectLoss?: readonly string[] | undefined;
+}
+
+/** Harm that is known before the write. */
+export interface UnstatedLoss {
+  /** A sentence without its period. */
+  readonly problem: string;
+  /** The entries of `expectLoss` that would allow it. */
+  readonly statements: readonly string[];
+  /** It is a new advertisement, so they belong in `expectGain`. */
+  readonly isGain?: true;
+}
+
+/** A check of one device, and the losses that it does not allow. */
+interface Failure {
+  readonly name: string;
+  readonly check: string;
+  readonly losses: readonly RouteLoss[];
 }
 
 export interface RoundRoutes {
@@ -29,6 +48,49 @@ interface Warning {
 }
 
 const MOST_WARNINGS = 20;
+/** For more prefixes than this, one statement names their peer. */
+const MOST_STATED = 10;
+
+export function planLosses(devices: readonly DeviceRoutes[]): readonly UnstatedLoss[] {
+  return devices.flatMap(ownCheckFailures).flatMap(certainLoss);
+}
+
+export function procedureLosses(rounds: readonly RoundRoutes[]): readonly UnstatedLoss[] {
+  return rounds.flatMap(roundCheckFailures).flatMap(certainLoss);
+}
+
+function certainLoss({ name, losses }: Failure): readonly UnstatedLoss[] {
+  const certain = losses.filter(({ isCertain }) => isCertain);
+  return groupBy(certain, ({ table, isDeleted, cause, newPort }) => [table, isDeleted, cause, newPort].join()).map(
+    (same) => {
+      const [{ table, isDeleted, newPort, cause = "whose prefixes may have no other path" }] = same;
+      const prefixes = namesText([...new Set(same.flatMap((loss) => loss.prefixes))]);
+      const rows = namesText([...new Set(same.map(({ row }) => row.of ?? row.key))]);
+      const problems = {
+        "bgp-sent": `${name} would stop advertising ${prefixes} to ${rows}`,
+        "bgp-received": `${name} would lose ${prefixes} from ${rows}, its only source`,
+        bgp: `${name} would lose the BGP session with ${rows}, ${cause}`,
+        interfaces: isDeleted
+          ? `${name} would keep only a part of ${prefixes} on ${rows}`
+          : `${name} would lose ${rows}, its only route to ${prefixes}`,
+        routes: isDeleted
+          ? `${name} would lose its only route to ${prefixes}`
+          : `${name} would discard traffic to ${prefixes}, which is a part of its route to ${rows}`,
+      };
+      const redirect = `${name} would lose its path to ${prefixes}: a static route leads over ${newPort} instead, and no check can test that`;
+      return { problem: newPort === undefined ? problems[table] : redirect, statements: statementsFor(same) };
+    },
+  );
+}
+
+function statementsFor(losses: readonly RouteLoss[]): readonly string[] {
+  const statements = losses.flatMap(({ row, prefixes }) => {
+    const { name: peer, vrf } = keyParts(row.key);
+    const subjects = prefixes.length === 0 || prefixes.length > MOST_STATED ? [peer] : prefixes;
+    return subjects.map((each) => statedName(each, vrf));
+  });
+  return [...new Set(statements)];
+}
 
 export function planRouteWarnings(devices: readonly DeviceRoutes[]): readonly string[] {
   return warningLines(devices.flatMap(noteWarnings), devices.flatMap(ownCheckWarnings));
@@ -43,7 +105,7 @@ export function procedureRouteWarnings(rounds: readonly RoundRoutes[]): readonly
       return own.map(({ name, text }) => ({ name, text: `in ${stepText(index, step)}, ${text}` }));
     }),
   );
-  return warningLines(notes, rounds.flatMap(roundCheckWarnings));
+  return warningLines(notes, rounds.flatMap(roundCheckFailures).map(failureWarning));
 }
 
 function noteWarnings({ name, routes }: DeviceRoutes): readonly Warning[] {
@@ -51,31 +113,38 @@ function noteWarnings({ name, routes }: DeviceRoutes): readonly Warning[] {
 }
 
 function ownCheckWarnings(device: DeviceRoutes): readonly Warning[] {
+  return ownCheckFailures(device).map(failureWarning);
+}
+
+function ownCheckFailures(device: DeviceRoutes): readonly Failure[] {
   const { name, state } = device;
   const losses = state?.onLoss === "undo" ? lossesBeyond(device, state.except) : [];
-  return losses.length === 0 ? [] : [{ name, text: failureText("the state check", losses) }];
+  return losses.length === 0 ? [] : [{ name, check: "the state check", losses }];
 }
 
 /** For each device, the first check that fails. */
-function roundCheckWarnings(round: RoundRoutes): readonly Warning[] {
+function roundCheckFailures(round: RoundRoutes): readonly Failure[] {
   const all = [...round.steps.entries()].flatMap(([index, step]) =>
-    step.kind === "check" ? stepCheckWarnings(round, index, step) : [],
+    step.kind === "check" ? stepCheckFailures(round, index, step) : [],
   );
   return groupBy(all, ({ name }) => name).map(([first]) => first);
 }
 
-function stepCheckWarnings({ steps, changes }: RoundRoutes, check: number, step: CheckStep): readonly Warning[] {
+function stepCheckFailures({ steps, changes }: RoundRoutes, check: number, step: CheckStep): readonly Failure[] {
   const inEffect = [...changes]
     .filter(([index]) => isComparedBy(steps, index, check))
     .flatMap(([, devices]) => devices);
+  const stated = inEffect.flatMap(({ expectLoss = [] }) => expectLoss);
   return groupBy(inEffect, ({ name }) => name).flatMap((own) => {
     const [{ name }] = own;
     // Each step is compared with today's routes, so a later one may restore what an earlier one loses.
     const losses = own.flatMap((device) =>
-      lossesBeyond(device, step.except).map((loss) => (device === own.at(-1) ? loss : { ...loss, isCertain: false })),
+      lossesBeyond({ ...device, expectLoss: stated }, step.except).map((loss) =>
+        device === own.at(-1) ? loss : { ...loss, isCertain: false },
+      ),
     );
     const subject = `the state check in step ${String(check + 1)}`;
-    return losses.length === 0 ? [] : [{ name, text: failureText(subject, losses) }];
+    return losses.length === 0 ? [] : [{ name, check: subject, losses }];
   });
 }
 
@@ -85,24 +154,28 @@ function isComparedBy(steps: readonly Step[], change: number, check: number): bo
   return isBetween && (revertOf(steps, change) ?? Infinity) > check;
 }
 
-function lossesBeyond({ routes, deletedPrefixes = [] }: DeviceRoutes, except: readonly string[] = []): RouteLoss[] {
-  const allowed = new PrefixNames([...except, ...deletedPrefixes]);
+function lossesBeyond(device: DeviceRoutes, ofCheck: readonly string[] = []): RouteLoss[] {
+  const { name, routes, expectLoss, deletedPrefixes = [] } = device;
+  const stated = statedOn(name, expectLoss);
+  const except = [...ofCheck, ...stated];
+  const named = new PrefixNames(except);
+  const deleted = new PrefixNames(deletedPrefixes);
+  const statesPorts = areAllStated(device.takesDown?.interfaces, except);
   return routes.losses
-    .filter(({ table, row }) => table !== "bgp-sent" || !isExcepted(except, table, row))
+    .filter(({ isSevered }) => !(isSevered && statesPorts))
+    .filter(({ table, row, isCertain }) => !isExcepted(table === "bgp-sent" || isCertain ? except : stated, table, row))
     .map((loss) => {
       const { vrf } = keyParts(loss.row.key);
-      return { ...loss, prefixes: loss.prefixes.filter((prefix) => !allowed.has(prefix, vrf)) };
+      const isAllowed = (prefix: string): boolean =>
+        named.has(prefix, vrf) || (!loss.isDeleted && deleted.has(prefix, vrf));
+      return { ...loss, prefixes: loss.prefixes.filter((prefix) => !isAllowed(prefix)) };
     })
-    .filter(({ prefixes }) => prefixes.length > 0);
+    .filter(({ table, prefixes }) => table === "bgp" || prefixes.length > 0);
 }
 
-function failureText(subject: string, losses: readonly RouteLoss[]): string {
-  const entries = losses.flatMap(({ row, prefixes }) => {
-    const { vrf } = keyParts(row.key);
-    return prefixes.map((prefix) => prefixName(prefix, vrf));
-  });
+function failureWarning({ name, check, losses }: Failure): Warning {
   const will = losses.some(({ isCertain }) => isCertain) ? "will" : "may";
-  return `${subject} ${will} fail. If the loss is intended, ${exceptAdvice([...new Set(entries)])}`;
+  return { name, text: `${check} ${will} fail. If the loss is intended, ${lossAdvice(statementsFor(losses))}` };
 }
 
 /** Devices with the same warning share a line. */

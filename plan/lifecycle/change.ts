@@ -38,6 +38,8 @@ export interface PlanFacts {
   readonly superseded?: string | undefined;
   /** An applied plan has reverted it. */
   readonly reverted?: string | undefined;
+  /** A resource that it left waiting was removed or reverted. */
+  readonly waitDropped?: string | undefined;
 }
 
 export interface ChangePlan {
@@ -79,6 +81,22 @@ export interface PlanChain {
 export interface Change extends PlanChain {
   /** By the id of a partial plan. It lacks those of which the journal cannot tell what is left to do. */
   readonly remainders: ReadonlyMap<string, Remainder>;
+  readonly atRisk?: readonly WriteAtRisk[];
+}
+
+/** A device has applied a plan, and may not keep the change, or lacks a part of it. */
+export interface WriteAtRisk {
+  /** The device has rolled back since its confirm. */
+  readonly isLost?: true;
+  readonly plan: string;
+  /** Its id. */
+  readonly device: string;
+  readonly name: string;
+  readonly message: string;
+  /** A resource waits for other configuration, for as long as that takes. */
+  readonly waits?: true;
+  /** Absent: only a person can end the risk. */
+  readonly retriedUntil?: number | undefined;
 }
 
 /** What a partial plan has left to do. */

@@ -63,7 +63,8 @@ export function nextDeadline(change: Change, { now }: Situation): number | undef
     if (awaitsReplacement(change, plan)) return [commonWindow(plan.approvals).until];
     return isUndecided(plan) ? [endOfBurst(change, plan)] : [];
   });
-  const ahead = times.filter((time): time is number => time !== undefined && time > now);
+  const retries = change.atRisk?.map(({ retriedUntil }) => retriedUntil) ?? [];
+  const ahead = [...times, ...retries].filter((time): time is number => time !== undefined && time > now);
   return ahead.length === 0 ? undefined : Math.min(...ahead);
 }
 

@@ -8,6 +8,7 @@ import {
   type ChangePlan,
   type Remainder,
   type Situation,
+  type WriteAtRisk,
   currentPlan,
   isOpen,
   isLacking,
@@ -33,7 +34,28 @@ export interface ChangeStatus {
   readonly reason?: string | undefined;
 }
 
+/** `applied` means sent and saved. */
 export function statusOf(change: Change, situation: Situation): ChangeStatus {
+  const sent = statusOfSending(change, situation);
+  const { atRisk = [] } = change;
+  const [dropped] = change.plans.flatMap(({ facts }) => facts.waitDropped ?? []);
+  if (dropped !== undefined && atRisk.length === 0 && sent.status === "applied")
+    return { status: "cancelled", reason: dropped };
+  if (atRisk.length === 0 || (sent.status !== "applied" && sent.status !== "pending")) return sent;
+  const stuck = atRisk.filter(({ waits, retriedUntil = 0 }) => waits !== true && retriedUntil <= situation.now);
+  if (stuck.length > 0) return needsAttention(risksText(stuck));
+  return sent.status === "pending" ? sent : { status: "pending", reason: risksText(atRisk) };
+}
+
+/** The message of one device, and the names of the others. */
+export function risksText(writes: readonly WriteAtRisk[]): string {
+  const [first, ...rest] = [...writes].sort((a, b) => compareNatural(a.name, b.name));
+  const others = new Set(rest.map(({ name }) => name).filter((name) => name !== first?.name));
+  const text = `${first?.name ?? ""}: ${first?.message ?? ""}`;
+  return others.size === 0 ? text : `${text} (see also ${namesText([...others])})`;
+}
+
+function statusOfSending(change: Change, situation: Situation): ChangeStatus {
   const plan = currentPlan(change);
   const { cancelled, reverted, superseded, interrupted } = plan.facts;
   if (plan.state === "applied") return { status: "applied" };

@@ -81,7 +81,7 @@ export function writeUndo({ observed, operations }: PlannedOperations): Result<P
   const dialect = dialectOf(observed.schema);
   if (dialect === undefined) return writeSetLines(applyOperations(observed, operations), observed);
   const { commands, gaps, left } = undoCommands(dialect, applyOperations(observed, operations), observed);
-  const comments = [...gaps.map(({ message }) => `! gap: ${message}`), ...left.map((message) => `! ${message}`)];
+  const comments = [...gaps.map(({ message }) => `! gap: ${message}`), ...left.map(({ message }) => `! ${message}`)];
   return ok({ requests: [...commandLines(commands), ...comments].map((line) => `${line}\n`), wholeLists: [] });
 }
 

@@ -12,7 +12,7 @@ import type { OperationDocument } from "../documents/operation-json.ts";
 import type { SourceChange } from "../documents/source-change.ts";
 import { type Finding, findingPaths } from "../finding.ts";
 import { IMPACT_CLASSES, type ImpactClass } from "../operation.ts";
-import { checkText, stateNotes } from "../text/check-text.ts";
+import { checkText, lossNotes, stateNotes } from "../text/check-text.ts";
 import { writeLimits } from "../text/write-text.ts";
 import type { ListOrders } from "./list-orders.ts";
 import { type Change, changeKind, nestedDiff, withImpliedDeletes } from "./nested-diff.ts";
@@ -68,9 +68,12 @@ const RISKS: Readonly<Partial<Record<ImpactClass, { readonly label: string; read
   "session-reset": { label: "session reset", text: "this change may reset protocol sessions." },
 };
 
+const SAVES_DRIFT = "saving this change also saves the out-of-band changes that the plan does not correct.";
+
 const EFFECT_TOPICS = new Map([
   ["reference", "broken references"],
   ["gap", "gaps between commands"],
+  ["outage", "drains and shutdowns"],
   ["login", "changes to Tenure's login"],
   ["session", "risks to Tenure's session"],
   ["unsaved", "changes that may not be saved"],
@@ -132,7 +135,8 @@ export function reviewDevice(
       ),
       ...(section.completeness === "complete" ? [] : [warning("only part of the running configuration was read.")]),
       ...(section.checks ?? []).map((check) => note(checkText(check))),
-      ...stateNotes(section).map((text) => note(text)),
+      ...stateNotes(section).map((text) => (section.state?.isDefault ? bookkeeping(note(text)) : note(text))),
+      ...lossNotes(section).map((text) => note(text)),
       ...[...(section.cli?.warnings ?? []), ...(section.cli?.unsure ?? [])].map((text) => warning(`${text}.`)),
       ...writeNotes(section),
     ].map(limitsAtStake(section, all)),
@@ -240,12 +244,13 @@ function acceptedChange({ op, path, expected, found, insert, undoes, lines }: Dr
   };
 }
 
-function writeNotes({ operations, impact, write }: PlanSection): readonly Note[] {
+function writeNotes({ operations, impact, write, savesDrift }: PlanSection): readonly Note[] {
   const risks = IMPACT_CLASSES.flatMap((each) => (each in impact ? (RISKS[each]?.text ?? []) : [])).map(risk);
   if (write === undefined || operations.length === 0) return risks;
   return [
     bookkeeping(note(`Protocol ${write.protocol}, commit class ${write.commitClass}`)),
     ...risks,
     ...writeLimits(write).map(({ text, label }) => ({ ...risk(`${text}.`), limit: label })),
+    ...(savesDrift ? [warning(SAVES_DRIFT, "out-of-band changes are saved")] : []),
   ];
 }

@@ -1,9 +1,11 @@
-import type { PutDirectories } from "../documents/difference.ts";
-import type { HeaderNotes } from "../documents/early-format.ts";
+import type { PutDirectories, PutNotes } from "../documents/difference.ts";
+import type { PlanHeader } from "../documents/plan-document.ts";
 import { fileLines } from "../text/override-text.ts";
 import { notCorrectedBlocks, putWarnings } from "./services/difference-text.ts";
 
-/** The notes that a header in the early format lacks, as warnings. The CLI of every release prints those. */
+/** Parts of a plan's header. A plan of 0.30 or earlier may hold them in a field of their own, `notes`. */
+export type HeaderNotes = PutNotes & Pick<PlanHeader, "affected" | "instances">;
+
 export function noteWarnings(notes: HeaderNotes & PutDirectories = {}): readonly string[] {
   return [
     ...putWarnings(notes).map(({ text }) => text),

@@ -1,10 +1,13 @@
 /** The parts of a review that come from the plan's header: terms, services, a host's goal file. */
+import { subjectNames } from "../text/check-text.ts";
+import { NEIGHBOR_LIMIT } from "../state/reach.ts";
+import { isPrefixStatement } from "../state/stated-losses.ts";
 import type { PlainJson } from "../documents/plain-json.ts";
 import { sortNaturally } from "../../model/natural-order.ts";
 import { describeNeeds } from "../approval/approvals.ts";
 import type { GoalChange } from "../compare/goal-changes.ts";
 import type { AffectedService, PlanHeader, PlannedAllocation, PlannedInstance } from "../documents/plan-document.ts";
-import { counted, valueText } from "../text/value-text.ts";
+import { counted, namesText, valueText } from "../text/value-text.ts";
 import { deviceRanges } from "./device-ranges.ts";
 import type { SharedNote } from "./notes.ts";
 import { type NodeText, pathWithValue } from "./node-text.ts";
@@ -27,10 +30,35 @@ import {
 import { definitionName, isBuiltInKind } from "./services/document-label.ts";
 import { unreadWarnings } from "./unread-devices.ts";
 
+const SHOWN_LINK_LOSSES = 20;
+
 const POLICY_TEXTS = {
   "all-or-nothing": "All-or-nothing: if one device fails, the others are rolled back.",
   "per-device": "Per-device: if one device fails, the others keep the change.",
 };
+
+export function expectedLossLines(statements: readonly string[] = []): readonly string[] {
+  if (statements.length === 0) return [];
+  const supplied = statements.every(isPrefixStatement) ? "" : ", with the prefixes that have no other source";
+  return [`Expected loss: ${statements.join(", ")}${supplied}.`];
+}
+
+export function expectedGainLines(statements: readonly string[] = []): readonly string[] {
+  const gains = statements.map((each) => (isPrefixStatement(each) ? each : `any route to ${each}`));
+  return gains.length === 0 ? [] : [`May newly advertise: ${gains.join(", ")}.`];
+}
+
+function neighborLines({ neighbors }: PlanHeader): readonly string[] {
+  if (neighbors === undefined) return [];
+  const { names, unchecked, farEnds, prefixes } = neighbors;
+  const ends = farEnds.flatMap((end) => subjectNames(end).map((subject) => `${subject} on ${end.name}`));
+  const lost = [...ends, ...prefixes.filter((prefix) => !/^[\d.]+\/32$|\/128$/u.test(prefix))];
+  return [
+    ...(names.length === 0 ? [] : [`The state check also reads ${deviceRanges(names)}.`]),
+    ...(unchecked === undefined ? [] : [`Not checked: ${deviceRanges(unchecked)} (${NEIGHBOR_LIMIT}).`]),
+    ...(lost.length === 0 ? [] : [`Expected loss on links: ${namesText(lost, SHOWN_LINK_LOSSES)}.`]),
+  ];
+}
 
 export function planTerms(header: PlanHeader): readonly string[] {
   const { scope } = header;
@@ -40,6 +68,10 @@ export function planTerms(header: PlanHeader): readonly string[] {
     ...(scope.kind === "devices" ? scope.paths.map((path) => `Limited to ${path}.`) : []),
     ...(header.includeDrift ? ["Also corrects all other drift on these devices."] : []),
     ...(header.allowUnrelated ? ["Applies even if unrelated configuration changes first."] : []),
+    ...expectedLossLines(header.expectLoss),
+    ...expectedGainLines(header.expectGain),
+    ...neighborLines(header),
+    ...(header.noCheck ? ["Not checked after the write (--no-check): no loss undoes this change."] : []),
     ...(header.agent === undefined ? [] : [`Proposed by agent ${header.agent}. Only a person can approve it.`]),
     ...approvalTerms(header),
   ];

@@ -163,6 +163,10 @@ function unmanagedNote(finding: FindingOf<"unmanaged">, path: string): Note {
   switch (effect) {
     case "differs":
       return note(`Desired, but not active on the device: ${path}: ${message}`);
+    case "changed":
+      return note(
+        `Unmanaged node ${message}: ${path}. Tenure cannot correct it; tenure import --overwrite-desired accepts it`,
+      );
     case "unverified":
       return note(`Unmanaged, so not verified or sent: ${path}: ${message}`);
     case "deleted":
@@ -252,9 +256,15 @@ export function ownershipNote(
 
 type KeptLine = Extract<ServiceLine, { readonly kind: "kept" }>;
 
+export const FIXED_REASONS: Partial<Record<KeptLine["reason"], string>> = {
+  "on-remove-keep": "onRemove: keep",
+  released: "released by service remove --keep",
+  existed: "existed before the service; tenure delete removes it",
+  replaced: "replaced a setting that existed before the service",
+};
+
 function keptLabels(line: KeptLine): Omit<NodeFact, "path"> {
-  if (line.reason === "on-remove-keep" || line.reason === "released")
-    return { topic: `Kept (${keptReason(line, pathWithValue)})` };
+  if (FIXED_REASONS[line.reason] !== undefined) return { topic: `Kept (${keptReason(line, pathWithValue)})` };
   const services = [...new Set(line.keptBy.map(({ service }) => service))];
   return services.length === 0
     ? { topic: "Kept for other configuration" }
@@ -269,8 +279,7 @@ function distinctKeepers(keepers: KeptLine["keptBy"]): KeptLine["keptBy"] {
 
 function keptReason({ reason, keptBy, heldBy = [] }: KeptLine, nodeText: NodeText): string {
   const holders = heldBy.map((path) => nodeText(path)).join(", ");
-  if (reason === "on-remove-keep") return "onRemove: keep";
-  if (reason === "released") return "released by service remove --keep";
+  if (FIXED_REASONS[reason] !== undefined) return FIXED_REASONS[reason];
   if (reason === "holds-others") return `contains ${holders}, which is kept`;
   if (reason === "holds-unowned") return `contains ${holders}, which no service owns; tenure delete removes it`;
   return [

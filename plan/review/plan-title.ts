@@ -19,15 +19,19 @@ const MOST_OPERATIONS = 3;
 /** All of a Junos configuration is below this node. */
 const ROOT_WORD = /^configuration /u;
 
-export function defaultTitle({
-  scope,
-  direction,
-  instances = [],
-  definitions = [],
-  ownershipOnly,
-  decommissioned,
-  procedure,
-}: PlanHeader): string {
+export function defaultTitle(header: PlanHeader): string {
+  return titleOf(header, changedParameters);
+}
+
+/** It names only services, documents and devices. */
+export function titleWithoutValues(header: PlanHeader): string {
+  return titleOf(header, () => "");
+}
+
+function titleOf(
+  { scope, direction, instances = [], definitions = [], ownershipOnly, decommissioned, procedure }: PlanHeader,
+  detailOf: typeof changedParameters,
+): string {
   if (procedure !== undefined) return `procedure ${procedure.name}`;
   if (scope.kind === "host") return `export the goal file of host ${scope.host}`;
   if (decommissioned !== undefined) return `decommission ${namesText(decommissioned)}`;
@@ -42,7 +46,7 @@ export function defaultTitle({
       : `${verb === "create" && ownershipOnly === "adopt" ? "adopt" : verb} service${names.length > 1 ? "s" : ""} ${namesText(names)}`;
   });
   if (ownershipOnly === "keep") return `${services.join("; ")} and keep its configuration`;
-  if (services.length > 0) return services.join("; ") + changedParameters(instances);
+  if (services.length > 0) return services.join("; ") + detailOf(instances);
   if (ownershipOnly === "adopt" && definitions.length === 0) return "adopt existing configuration";
   const verb = definitions.every(({ effect }) => effect === "removed") ? "remove" : "put";
   const documents = groupBy(definitions, ({ name }) => documentKind(name)).map(
@@ -54,7 +58,7 @@ export function defaultTitle({
 /** For `set`, `delete` and `load`: the changed nodes or lines if they are few, or else the changed objects. */
 export function editTitle(operations: readonly OperationDocument[]): string | undefined {
   if (operations.length === 0) return undefined;
-  const parts = operations.length > MOST_OPERATIONS ? [] : operations.flatMap(operationTitles);
+  const parts = operations.length > MOST_OPERATIONS ? [] : [...new Set(operations.flatMap(operationTitles))];
   const whole = parts.join("; ");
   if (parts.length === 1 || (parts.length > 1 && whole.length <= LONGEST_LINE)) return whole;
   return `change ${namesText([...new Set(operations.map(objectName))], MOST_OBJECTS)}`;

@@ -58,7 +58,10 @@ export const REASON_CODES = [
   "invalid-time",
   "status-not-set",
   "management-path",
+  "no-save-method",
   "unmatched-lines",
+  "unstated-loss",
+  "unstated-gain",
   // Placeholders.
   "omitted",
   "other",

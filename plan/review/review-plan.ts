@@ -2,7 +2,7 @@
 import { type Group, groupBy, grouped } from "../../model/grouped.ts";
 import type { PutDirectories } from "../documents/difference.ts";
 import type { PlanHeader, PlanSection } from "../documents/plan-document.ts";
-import { isUndecided } from "../finding.ts";
+import { isUncompared, isUndecided } from "../finding.ts";
 import { counted } from "../text/value-text.ts";
 import { compareNames, deviceRanges } from "./device-ranges.ts";
 import { type DeviceChanges, type DeviceReview, reviewDevice } from "./device-review.ts";
@@ -220,7 +220,9 @@ export function totalsText(totals: ReviewTotals, where: string): string {
 function noChangesText({ revisionBody, scope }: PlanHeader, sections: readonly PlanSection[]): string {
   if (revisionBody !== undefined) return "No device changes. This plan updates desired state only.";
   const isNarrowed = scope.kind === "devices" && scope.paths.length > 0;
-  const differs = sections.some(({ findings }) => findings.some((each) => each.kind === "drift" || isUndecided(each)));
+  const differs = sections.some(({ findings }) =>
+    findings.some((each) => each.kind === "drift" || isUndecided(each) || isUncompared(each)),
+  );
   const { length } = sections;
   if (length === 0 || isNarrowed || differs) return "No changes.";
   return `No changes. ${counted(length, "device")} ${length === 1 ? "matches" : "match"} the desired configuration.`;

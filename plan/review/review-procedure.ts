@@ -1,4 +1,5 @@
 /** The review of a procedure: each step, then the ways back. The rounds of `each` share the blocks of a step. */
+import { expectedGainLines, expectedLossLines } from "./header-review.ts";
 import { durationText } from "../../model/duration.ts";
 import { groupBy } from "../../model/grouped.ts";
 import type { PlanHeader, PlanSection } from "../documents/plan-document.ts";
@@ -121,7 +122,11 @@ function forwardPart(role: StepRole, changes: readonly ChangeStep[], sources: So
   const names = distinct(idle.flatMap(({ sections }) => sections.map((section) => section.name)));
   const warnings = idle.length === 0 ? [] : [`it changes nothing on ${deviceRanges(names) || "a device"}`];
   const deleted = previews.flatMap(({ sections }) => sections.flatMap((section) => section.deletedPrefixes ?? []));
-  const notes = [...temporaryNotes(role, previews), ...(isChecked ? deletedText(distinct(deleted)) : [])];
+  const stated = [
+    ...expectedLossLines(distinct(previews.flatMap(({ header }) => header.expectLoss ?? []))),
+    ...expectedGainLines(distinct(previews.flatMap(({ header }) => header.expectGain ?? []))),
+  ];
+  const notes = [...temporaryNotes(role, previews), ...stated, ...(isChecked ? deletedText(distinct(deleted)) : [])];
   const shown = previews.map((each) => withEffectsOf(role, withoutBreaks(each)));
   return { name: role.name, isBack: false, notes, warnings, review: reviewTogether(shown, sources) };
 }

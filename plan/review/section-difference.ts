@@ -1,4 +1,6 @@
 /** What has changed between two plans of one device, for the person who is asked to approve again. */
+import { withMeanings } from "../documents/cli-notes.ts";
+import { furtherTexts } from "../../model/coded-text.ts";
 import type { OperationDocument } from "../documents/operation-json.ts";
 import type { PlanSection } from "../documents/plan-document.ts";
 import { withoutRevisions } from "../procedure/without-revisions.ts";
@@ -12,7 +14,7 @@ const VALUE_WIDTH = 100;
 const PARTS: readonly (readonly [string, (section: PlanSection) => unknown])[] = [
   ["the way in which it is written or saved", ({ write }) => write],
   ["its health checks", ({ checks }) => checks],
-  ["its commands", ({ cli }) => cli],
+  ["its commands", ({ cli }) => cli && withMeanings(cli)],
   ["its impact", ({ impact }) => impact],
   ["the services that own this configuration", ({ services }) => withoutRevisions(services)],
 ];
@@ -60,13 +62,10 @@ function sideText(operation: Exclude<OperationDocument, { op: "move" }>, side: "
   return holdsSecret(operation.path, value) ? "a secret" : valueText(value);
 }
 
-function effectDifferences(approved: PlanSection, now: PlanSection): readonly string[] {
-  const before = new Set(approved.effects?.map(({ message }) => message));
-  const after = new Set(now.effects?.map(({ message }) => message));
-  return [
-    ...[...after].filter((message) => !before.has(message)).map((message) => `new effect: ${message}`),
-    ...[...before].filter((message) => !after.has(message)).map((message) => `no longer true: ${message}`),
-  ];
+function effectDifferences({ effects: before = [] }: PlanSection, { effects = [] }: PlanSection): readonly string[] {
+  const added = furtherTexts(effects, before).map(({ message }) => `new effect: ${message}`);
+  const gone = furtherTexts(before, effects).map(({ message }) => `no longer true: ${message}`);
+  return [...new Set([...added, ...gone])];
 }
 
 function partDifferences(approved: PlanSection, now: PlanSection): readonly string[] {

@@ -1,14 +1,14 @@
 /** What a plan takes away or opens on one device, and the operations behind it. */
 import type { InstancePath } from "../../model/path.ts";
 import type { DataTree } from "../../model/tree.ts";
-import type { SectionEffect } from "../documents/plan-document.ts";
+import type { CodedEffect } from "../documents/plan-document.ts";
 import type { FilterChanges } from "../filters/filter-change.ts";
 import type { ManagementAccess } from "../management-path.ts";
 import { type Operation, operationPath, pathsOf } from "../operation.ts";
 import type { Dependency } from "../order/dependencies.ts";
 import { PathIndex } from "../../model/paths/path-index.ts";
 
-export interface ChangeEffect extends Omit<SectionEffect, "operations"> {
+export interface ChangeEffect extends Omit<CodedEffect, "operations"> {
   /** The changes at, above or below these paths cause it. */
   readonly paths: readonly InstancePath[];
 }
@@ -18,7 +18,7 @@ export interface ChangeMeaning {
   readonly effects: readonly ChangeEffect[];
   readonly filters: FilterChanges;
   /** The note on the operations whose effects are not computed. */
-  readonly uncomputed: (operations: readonly Operation[]) => readonly SectionEffect[];
+  readonly uncomputed: (operations: readonly Operation[]) => readonly CodedEffect[];
   readonly dependencies: () => readonly Dependency[];
   /** Management access beside the `known` paths. */
   readonly managementPaths: (
@@ -33,14 +33,16 @@ export type ReadChange = (before: DataTree, after: DataTree) => ChangeMeaning;
 export function sectionEffects(
   { effects }: Pick<ChangeMeaning, "effects">,
   operations: readonly Operation[],
-): readonly SectionEffect[] {
+): readonly CodedEffect[] {
   if (effects.length === 0) return [];
   const index = new PathIndex<string>();
   // A description is behind no effect, even inside an object that has one.
   for (const operation of operations.filter(({ path }) => path.at(-1)?.name !== "description"))
     for (const path of pathsOf(operation)) index.add(path, operationPath(operation));
-  return effects.map(({ kind, message, paths, filter }) => ({
+  return effects.map(({ kind, code, values, message, paths, filter }) => ({
     kind,
+    code,
+    values,
     message,
     ...(filter && { filter }),
     operations: [...new Set(paths.flatMap((path) => [...index.atOrAbove(path), ...index.below(path)]))].sort(),

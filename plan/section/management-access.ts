@@ -2,12 +2,12 @@
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import { type PathPattern, matchPattern } from "../../model/paths/path-pattern.ts";
 import type { Schema } from "../../model/schema.ts";
-import type { DataTree } from "../../model/tree.ts";
+import { type DataTree, findNode } from "../../model/tree.ts";
 import { referredPaths } from "../cli/references.ts";
 import type { DeviceProfile } from "../device/device-profile.ts";
 import { readProfilePath } from "../device/profile/profile-path.ts";
 import type { Finding } from "../finding.ts";
-import { type ManagementHints, findManagementPath, referredNodes } from "../management-path.ts";
+import { type ManagementAccess, type ManagementHints, findManagementPath, referredNodes } from "../management-path.ts";
 import { SchemaReferences } from "../order/schema-references.ts";
 import type { PlanningInput } from "./planning-input.ts";
 
@@ -25,11 +25,30 @@ export function managementOf(input: PlanningInput, expected: DataTree): Manageme
   const isNamed = named.some((pattern) => namesEndpoint(pattern) && pathsIn(observed.tree, pattern).length > 0);
   // The login of a user whom only an AAA server knows is guarded by the roles of the AAA lines.
   const isGuarded = { address: isNamed || isTraced, user: profile.roles?.login !== undefined };
+  const lacksTimer = input.access.lacksTimer === true && !isTraced;
+  const filters = lacksTimer ? [observed.tree, expected].flatMap((tree) => controlPlaneFilters(profile, tree)) : [];
   const missing = now.missing.filter((each) => !isGuarded[each]);
   return {
-    paths: [...selected, ...now.paths, ...findManagementPath(expected, access, hints).paths],
+    access: { ...input.access, lacksTimer },
+    paths: [...selected, ...filters, ...now.paths, ...findManagementPath(expected, access, hints).paths],
     findings: missing.length === 0 ? [] : [{ kind: "management-path-unknown", path: "/", missing }],
   };
+}
+
+/** As in `/system/control-plane-traffic`, `/native/control-plane`, `/acl/cpm-filter` and `/System/copp-items`. */
+const CONTROL_PLANE = /^(?:control-plane|cpm-filter|copp)\b/u;
+
+/** The containers at the top two levels that filter traffic to the device itself, and the ACLs that they name. */
+export function controlPlaneFilters({ quirks }: DeviceProfile, tree: DataTree): readonly InstancePath[] {
+  const chains = [...tree.schema.roots.values()].flatMap((root) => [
+    [root],
+    ...Array.from(root.kind === "container" ? root.children.values() : [], (child) => [root, child]),
+  ]);
+  const paths = chains
+    .filter((chain) => chain.at(-1)?.kind === "container" && CONTROL_PLANE.test(chain.at(-1)?.name ?? ""))
+    .map((chain): InstancePath => chain.map(({ module, name }) => ({ kind: "node", module, name })))
+    .filter((path) => findNode(tree, path) !== undefined);
+  return paths.length === 0 ? paths : [...paths, ...referredNodes(tree, paths, quirks.softReferences)];
 }
 
 export function managementHints({ userLeafs, quirks }: DeviceProfile): ManagementHints {
@@ -75,7 +94,9 @@ export function referredRoots({ managementPaths, quirks }: DeviceProfile, schema
   return [...new Set(targets.map((target) => target.split("/", 2).join("/")))];
 }
 
-interface Management {
+export interface Management {
+  /** For the rules about resources. A CLI profile has its own rules about routing sessions. */
+  readonly access: ManagementAccess;
   readonly paths: readonly InstancePath[];
   readonly findings: readonly Finding[];
 }

@@ -1,8 +1,9 @@
 /** What a plan means for the credentials with which Tenure logs in. */
+import { type Values, coded } from "../../model/coded-text.ts";
 import type { InstancePath } from "../../model/path.ts";
 import { type DataNode, type DataTree, findNode, hasChildren, pathText } from "../../model/tree.ts";
 import { hasSecretName } from "../device/secrets/possible-secrets.ts";
-import type { SectionEffect } from "../documents/plan-document.ts";
+import type { CodedEffect } from "../documents/plan-document.ts";
 import type { CredentialsSwitch } from "../documents/section-write.ts";
 import { userEntries } from "../management-path.ts";
 import { CLI_MODULE } from "../../codec/cli/pattern.ts";
@@ -18,14 +19,18 @@ const ENABLE_PATHS = ["enable-secret", "enable-password"].map(
   (name): InstancePath => [{ kind: "node", module: CLI_MODULE, name }],
 );
 
-export function switchEffect({ before, after }: CredentialsSwitch): SectionEffect {
+export function switchEffect({ before, after }: CredentialsSwitch): CodedEffect {
   return loginEffect(
+    "switched-credentials",
+    [before, after],
     `Tenure verifies the change with the credentials ${after}, and then uses them instead of ${before}`,
   );
 }
 
-export function unswitchedEffect({ after }: CredentialsSwitch): SectionEffect {
+export function unswitchedEffect({ after }: CredentialsSwitch): CodedEffect {
   return loginEffect(
+    "unswitched-credentials",
+    [after],
     `nothing is written, so the credentials are not switched. To switch them, run: tenure device set DEVICE --credentials ${after}`,
   );
 }
@@ -36,7 +41,7 @@ export function lockOutEffects(
   userLeafs: readonly string[],
   before: DataTree,
   after: DataTree,
-): readonly SectionEffect[] {
+): readonly CodedEffect[] {
   const isChanged = (path: InstancePath): boolean => secretsAt(before, path) !== secretsAt(after, path);
   const entries = [before, after].flatMap((tree) => userEntries(tree, userLeafs, user));
   const changed = [
@@ -46,13 +51,15 @@ export function lockOutEffects(
   if (changed.length === 0) return [];
   return [
     loginEffect(
+      "changed-own-password",
+      [changed],
       `the plan changes Tenure's own ${changed.join(" and ")}, but verifies with the present credentials. Plan again with --next-credentials REF, a new reference to the new credentials`,
     ),
   ];
 }
 
-function loginEffect(message: string): SectionEffect {
-  return { kind: "login", message, operations: [] };
+function loginEffect(code: string, values: Values, message: string): CodedEffect {
+  return { kind: "login", ...coded(code, values, message), operations: [] };
 }
 
 /** A text that changes with any secret at or below the path. */

@@ -13,9 +13,9 @@ import { type Comparison, compareGoal } from "../device/compare-device.ts";
 import { DesiredScope } from "../device/scope/desired-scope.ts";
 import { withoutImportedState } from "../device/imported-state.ts";
 import { endangeredNodes } from "../device/scope/unmanaged-guard.ts";
-import type { SectionEffect } from "../documents/plan-document.ts";
+import type { CodedEffect } from "../documents/plan-document.ts";
 import type { AcceptedDrift } from "../drift.ts";
-import type { RoutingChange } from "../filters/filter-change.ts";
+import type { FilterChange, RoutingChange } from "../filters/filter-change.ts";
 import type { Finding } from "../finding.ts";
 import { classifyOperations } from "../impact.ts";
 import { type Operation, impliedDeletes } from "../operation.ts";
@@ -32,7 +32,7 @@ import {
 } from "../recorded.ts";
 import { findingsNewTo, judgeChange, refusedBy, validationFindings } from "../validation-findings.ts";
 import { overlapsAny, sectionEffects } from "./effects.ts";
-import { managementOf } from "./management-access.ts";
+import { type Management, managementOf } from "./management-access.ts";
 import type { PlanningInput } from "./planning-input.ts";
 import { readFindings, unmanagedDeletes, unmanagedExclusions, unmanagedWrites } from "./scope-checks.ts";
 import { unsentWrites } from "./unsent-writes.ts";
@@ -42,9 +42,10 @@ import { type Corrections, withoutUnwritable } from "../cli/left-out/leave-out.t
 export interface DevicePlan extends Comparison {
   /** The running configuration after the operations. */
   readonly expected: DataTree;
-  readonly effects: readonly SectionEffect[];
+  readonly effects: readonly CodedEffect[];
   /** Absent if the change was not read. */
   readonly routing?: readonly RoutingChange[] | undefined;
+  readonly filters?: readonly FilterChange[] | undefined;
   /** Set if the plan accepts drift. */
   readonly accepted: AcceptedDrift | undefined;
   /** Violations for which the validation policy refuses the plan. */
@@ -80,7 +81,8 @@ export function* planDevice(input: PlanningInput): Steps<DevicePlan> {
     observed.unmanaged ?? [],
     input.protocol,
   );
-  const management = operations.length === 0 ? { paths: [], findings: [] } : managementOf(input, expected);
+  const management: Management =
+    operations.length === 0 ? { access: input.access, paths: [], findings: [] } : managementOf(input, expected);
   yield;
   const validation = validate(planning, expected, accepted);
   yield;
@@ -89,8 +91,9 @@ export function* planDevice(input: PlanningInput): Steps<DevicePlan> {
     operations: classifyOperations(operations, {
       managementPaths: [
         ...management.paths,
-        ...(meaning?.managementPaths(input.access, management.paths, overlapsAny(operations)) ?? []),
+        ...(meaning?.managementPaths(management.access, management.paths, overlapsAny(operations)) ?? []),
       ],
+      newPeers: meaning?.filters.newPeers,
       sessionReset: new Set(profile.quirks.sessionReset),
       wholeDevice: new Set(profile.quirks.wholeDevice),
     }),
@@ -108,6 +111,7 @@ export function* planDevice(input: PlanningInput): Steps<DevicePlan> {
       ...uncomputed,
     ],
     routing: meaning?.filters.routing,
+    filters: meaning?.filters.filters,
     accepted,
     violations: validation.violations,
     scopeErrors: [

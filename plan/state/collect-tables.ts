@@ -12,8 +12,11 @@ import {
 
 const HIDDEN = "the device reports no status; check the user's read permissions";
 
-/** Undefined if the device has no source for the table. The reader throws if it cannot tell all rows. */
-export type TableSource = (name: TableName) => (() => Promise<readonly StateRow[]>) | undefined;
+/**
+ * Undefined if the device has no source for the table. The reader throws if it cannot tell all rows.
+ * For a check that has `named` the table, it ignores `skipReads` and gives the rows that it understands.
+ */
+export type TableSource = (name: TableName, use?: "named") => (() => Promise<readonly StateRow[]>) | undefined;
 
 export async function collectTables(
   sourceOf: TableSource,
@@ -65,7 +68,7 @@ async function prefixRows(
   return rows;
 }
 
-function inKeyOrder(rows: readonly StateRow[]): readonly StateRow[] {
+export function inKeyOrder(rows: readonly StateRow[]): readonly StateRow[] {
   const byKey = new Map<string, StateRow>();
   // IOS lists a session once for each address family, also those that were not negotiated.
   for (const row of rows) if (!isUp(byKey.get(row.key)?.value)) byKey.set(row.key, row);

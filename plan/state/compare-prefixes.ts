@@ -7,11 +7,14 @@
  *     routes, a full table    950,000 -> 949,000 in all           no loss
  *     sent, counted only      8 -> 7 for an external peer         lost: prefixes sent to 203.0.113.2
  */
+import { canonicalPrefix } from "../../model/values/canonical-address.ts";
+import { isDefaultRoute } from "./predict-leaks.ts";
 import type { StateChange } from "./state-change.ts";
 import { type Comparing, type Subject, fallenTotal, isAsOriginally } from "./compare-totals.ts";
 import type { Prefixes } from "./state-read.ts";
-import type { PrefixGroup, StateRow, TableName } from "./tables.ts";
+import { MOST_LISTED, type PrefixGroup, type StateRow, type TableName } from "./tables.ts";
 import { type Total, inVrf, isLocalSource, isSameScope, keyParts, sumOf } from "./totals.ts";
+import { withdrawnCount } from "./unrelated-losses.ts";
 
 export interface PrefixComparison {
   readonly changes: readonly StateChange[];
@@ -65,6 +68,8 @@ function lostPrefixes(comparing: Comparing, subject: Subject): readonly StateCha
   const routes = [...before.totals("routes").values()].find((total) => isSameScope(total, subject));
   const fromPeer = table === "bgp-sent" ? suppliedByPeer(comparing, subject) : undefined;
   const isNew = cameWithChange(comparing, subject);
+  const isSummarized = table === "routes" && comparing.blame ? summarized(comparing, subject) : () => false;
+  const isWithdrawn = table === "bgp-sent" && missing.length <= withdrawnUnlisted(comparing, subject);
   return missing.map((prefix) => {
     const isExempt =
       isExcepted ||
@@ -72,8 +77,31 @@ function lostPrefixes(comparing: Comparing, subject: Subject): readonly StateCha
       isNew(prefix) ||
       mayBeLost(comparing, subject, routes, prefix);
     const subjectKey = inVrf(table === "routes" ? prefix : `${prefix} to ${name}`, vrf);
-    return { table, key: subjectKey, prefix, before: "present", verdict: isExempt ? "expected" : "loss" };
+    const unexpected = comparing.excused.has(prefix, vrf) || isWithdrawn || isSummarized(prefix) ? "other" : "loss";
+    return { table, key: subjectKey, prefix, before: "present", verdict: isExempt ? "expected" : unexpected };
   });
+}
+
+/** On a router with a full table, only the counts of its small peers tell that a customer has withdrawn prefixes. */
+function withdrawnUnlisted(comparing: Comparing, subject: Subject): number {
+  const { before, blame } = comparing;
+  if (blame === undefined || before.routes(subject) !== undefined) return 0;
+  return withdrawnCount(
+    comparing,
+    blame,
+    before.received(subject).filter(({ value }) => Number(value) <= MOST_LISTED),
+  );
+}
+
+/** Whether a new route covers the prefix. A default route, or one that was there before, may lead elsewhere. */
+function summarized({ before, after }: Comparing, { key }: Subject): (prefix: string) => boolean {
+  const now = [...(after.prefixes("routes", key)?.paths.keys() ?? [])];
+  const added = new Set(now.filter((prefix) => !isDefaultRoute(prefix) && before.has("routes", key, prefix) === false));
+  const lengths = [...new Set(added.values().map((prefix) => Number(prefix.split("/")[1])))];
+  return (prefix) => {
+    const [address, own] = prefix.split("/");
+    return lengths.some((length) => length < Number(own) && added.has(canonicalPrefix(`${address}/${length}`)));
+  };
 }
 
 /** A revert that deletes a static route must keep the prefix if it had another route before the change. */

@@ -1,8 +1,10 @@
 /** The difference between two reads of a device's state tables. Each interface, session and neighbor that was up must still be. */
+import { type GainTerms, unlistedGains } from "./compare-gains.ts";
 import { comparePrefixes } from "./compare-prefixes.ts";
 import type { Comparing } from "./compare-totals.ts";
 import { type ExemptionTerms, Exemptions } from "./exemptions.ts";
 import { belongsTo } from "./expected-state.ts";
+import { PrefixNames } from "./prefix-names.ts";
 import { type StateChange, VERDICTS } from "./state-change.ts";
 import { StateRead } from "./state-read.ts";
 import {
@@ -16,6 +18,7 @@ import {
   isUp,
   tableIn,
 } from "./tables.ts";
+import { type BlameTerms, isHostRow, unrelatedPrefixes } from "./unrelated-losses.ts";
 
 export interface UncomparedTable {
   readonly table: TableName;
@@ -43,6 +46,10 @@ export interface Expectations extends ExemptionTerms {
   readonly original?: readonly StateTable[] | undefined;
   /** In percent. */
   readonly tolerance?: number | undefined;
+  /** If present, only the losses that the change may have caused count. */
+  readonly blame?: BlameTerms | undefined;
+  /** If present, a new advertisement that the plan does not list fails the check too. */
+  readonly gains?: GainTerms | undefined;
 }
 
 interface Pair {
@@ -78,7 +85,8 @@ export function compareTables(
     }
   }
   const comparing = comparingOf(before, after, expectations);
-  const { changes: ofPrefixes, counted, moved } = comparePrefixes(comparing);
+  const { changes: lost, counted, moved } = comparePrefixes(comparing);
+  const ofPrefixes = [...(expectations.gains ? unlistedGains(comparing, expectations.gains) : []), ...lost];
   // A peer's count of sent prefixes is both a row and a total.
   const totals = ofPrefixes.filter(({ prefix }) => prefix === undefined);
   const rows = withoutEchoes(pairs).filter(
@@ -86,17 +94,31 @@ export function compareTables(
   );
   const changes = [...rows.map((pair) => changeOf(pair, comparing, expectations)), ...ofPrefixes];
   changes.sort((a, b) => VERDICTS.indexOf(a.verdict) - VERDICTS.indexOf(b.verdict));
-  return { compared, notCompared, changes, ...(counted.length > 0 && { counted }), ...(moved > 0 && { moved }) };
+  return {
+    compared,
+    notCompared,
+    changes,
+    ...(counted.length > 0 && { counted }),
+    ...(moved > 0 && { moved }),
+  };
 }
 
 function comparingOf(old: readonly StateTable[], now: readonly StateTable[], expectations: Expectations): Comparing {
-  const { original, tolerance = DEFAULT_TOLERANCE } = expectations;
+  const { original, blame, tolerance = DEFAULT_TOLERANCE } = expectations;
   const reads = {
     before: new StateRead(old),
     after: new StateRead(now),
     original: original && new StateRead(original),
   };
-  return { ...reads, exemptions: new Exemptions(reads, expectations), tolerance };
+  const found = blame && unrelatedPrefixes(reads, blame.reach);
+  const own = [...(found?.withdrawn ?? []), ...(found?.unplugged ?? [])];
+  return {
+    ...reads,
+    exemptions: new Exemptions(reads, expectations),
+    tolerance,
+    blame,
+    excused: new PrefixNames([...own, ...(blame?.excused ?? [])]),
+  };
 }
 
 function pairsOf(table: TableName, before: readonly StateRow[], after: readonly StateRow[]): readonly Pair[] {
@@ -131,8 +153,8 @@ function changeOf(pair: Pair, comparing: Comparing, expectations: Expectations):
 /** A count is never a loss by itself: `comparePrefixes` judges what it counts. */
 function verdictOf(
   pair: Pair,
-  { exemptions, original }: Comparing,
-  { expected }: Expectations,
+  { exemptions, original, before: first, after: second }: Comparing,
+  { expected, blame }: Expectations,
 ): StateChange["verdict"] {
   const { table, row, before, after } = pair;
   if (!isFall(pair)) {
@@ -141,8 +163,18 @@ function verdictOf(
   }
   if (exemptions.coversRow(table, row)) return "expected";
   if (!isUp(before) || isUp(after)) return "other";
+  if (blame !== undefined && isHostRow(first, blame.reach, table, row)) return "other";
+  if (blame !== undefined && isRenamed(first, second, table, row)) return "other";
   const isNew = original?.isDown(table, row.key) === true;
   return isNew ? "expected" : "loss";
+}
+
+/** A neighbor's row has its host name or router ID. */
+function isRenamed(before: StateRead, after: StateRead, table: TableName, { of }: StateRow): boolean {
+  if (table !== "ospf" && table !== "isis" && table !== "lldp") return false;
+  const upOnPort = (read: StateRead): number =>
+    read.rows(table).filter((each) => each.of === of && isUp(each.value)).length;
+  return upOnPort(after) >= upOnPort(before);
 }
 
 function isFall({ row, before, after }: Pair): boolean {

@@ -1,16 +1,21 @@
 /** What may be lost: all that `except` names, what the plan deletes or takes down, and the prefixes that only those supplied. */
 import { getOrCreate } from "../../model/grouped.ts";
+import type { Reach } from "../documents/health-check.ts";
 import { type ExpectedState, belongsTo, isExcepted, isPartOf } from "./expected-state.ts";
 import { PrefixNames } from "./prefix-names.ts";
 import type { Prefixes, Reads } from "./state-read.ts";
-import { type PrefixGroup, type StateRow, TABLE_NAMES, type TableName } from "./tables.ts";
-import { type KeyParts, type Total, keyParts, sumOf } from "./totals.ts";
+import { type PrefixGroup, type StateRow, TABLE_NAMES, type TableName, isPrefixTable } from "./tables.ts";
+import { type KeyParts, type Total, isOverlay, isSameScope, keyParts, sumOf } from "./totals.ts";
 
 export interface ExemptionTerms {
   readonly expected?: ExpectedState | undefined;
   readonly except?: readonly string[] | undefined;
   /** The prefixes of the static routes and addresses that the plan deletes. */
   readonly deleted?: readonly string[] | undefined;
+  /** The counts of received prefixes of the stated peers of other devices. */
+  readonly statedElsewhere?: readonly StateRow[] | undefined;
+  /** If present, a port or session that the plan takes down excuses no prefix but the port's own: a mistake would excuse its harm. */
+  readonly reach?: Reach | undefined;
 }
 
 interface Supplier {
@@ -40,7 +45,17 @@ export class Exemptions {
   }
 
   isExcepted(table: TableName, row: StateRow): boolean {
-    return isExcepted(this.#terms.except ?? [], table, row);
+    return isExcepted(this.#terms.except ?? [], table, row) || this.#isRemovedService(table, row);
+  }
+
+  /** The number of prefixes that the stated peers of other devices supply. */
+  statedElsewhere(scope: KeyParts): number {
+    return sumOf(this.#terms.statedElsewhere?.filter(({ key }) => isSameScope(keyParts(key), scope)) ?? []);
+  }
+
+  /** The number of deleted prefixes that this device may have learned, such as the subnet of a neighbor's link. */
+  learnedDeletions(scope: KeyParts): number {
+    return this.#terms.reach === undefined ? 0 : this.deleted.countIn(scope);
   }
 
   coversRow(table: TableName, row: StateRow): boolean {
@@ -78,9 +93,19 @@ export class Exemptions {
     const isNew = (key: string): boolean => original?.isDown(table, key) === true;
     const lost = before.rows(table).filter(({ key }) => before.isUp(table, key) && after.isDown(table, key));
     const exempt = lost.filter(
-      (row) => isExcepted(named, table, row) || (this.#isTakenDown(table, row) && !isNew(row.key)),
+      (row) =>
+        isExcepted(named, table, row) ||
+        (this.#terms.reach === undefined && this.#isTakenDown(table, row) && !isNew(row.key)),
     );
     return exempt.map(({ key }) => key);
+  }
+
+  /** The row is in a VRF that the plan removes, or counts the routes of a VPN or EVPN that loses a member. */
+  #isRemovedService(table: TableName, { key }: StateRow): boolean {
+    const { removesVrfs = [], movesOverlay } = this.#terms.reach ?? {};
+    const parts = keyParts(key);
+    if (parts.vrf !== undefined && removesVrfs.includes(parts.vrf)) return true;
+    return movesOverlay === true && isPrefixTable(table) && isOverlay(parts);
   }
 
   #isTakenDown(table: TableName, row: StateRow): boolean {
@@ -102,7 +127,10 @@ export class Exemptions {
     const { protocol = "", port } = path;
     return getOrCreate(this.#exemptPaths, path, () => {
       const isDown = port !== undefined && this.#downPorts.some((name) => isPartOf(port, name));
-      return isDown || this.#exceptsSource(routes, [protocol]);
+      // A port that the plan readdresses, moves to a VRF or shuts down takes its subnet along. Its own loss is a row.
+      const touched = this.#terms.reach?.ports ?? [];
+      const isOwn = protocol === "connected" && port !== undefined && touched.some((name) => isPartOf(port, name));
+      return isDown || isOwn || this.#exceptsSource(routes, [protocol]);
     });
   }
 

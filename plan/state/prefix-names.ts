@@ -6,7 +6,7 @@ import type { KeyParts } from "./totals.ts";
 
 const DEFAULT_VRF = "default";
 
-interface PrefixName extends RouteScope {
+export interface PrefixName extends RouteScope {
   readonly prefix: string;
 }
 
@@ -25,6 +25,11 @@ export function prefixName(prefix: string, vrf: string = DEFAULT_VRF): string {
   return `${prefix}@${vrf}`;
 }
 
+/** A prefix or a peer as a request states it. The default VRF is not named. */
+export function statedName(subject: string, vrf: string | undefined): string {
+  return vrf === undefined ? subject : prefixName(subject, vrf);
+}
+
 /** Unlike the peers `192.0.2.*` and the ports `Gi0/*`. */
 const LOOKS_LIKE_PREFIX = /^[\da-f*]*[.:][\da-f.:*]*\//iu;
 
@@ -35,7 +40,7 @@ export class PrefixNames {
 
   constructor(entries: readonly string[] = []) {
     const names = entries.filter((each) => LOOKS_LIKE_PREFIX.test(each)).map(partsOf);
-    const patterns = names.map(({ prefix, vrf }) => (vrf === undefined ? prefix : prefixName(prefix, vrf)));
+    const patterns = names.map(({ prefix, vrf }) => statedName(prefix, vrf));
     this.#exact = new Set(patterns.filter((each) => !each.includes("*")));
     this.#wild = patterns.filter((each) => each.includes("*"));
   }

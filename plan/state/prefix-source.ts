@@ -37,8 +37,8 @@ export interface PeerPrefixSource {
 export interface PrefixSource extends PeerPrefixSource {
   /** Without link-local and multicast prefixes. */
   routes(scope: RouteScope): Promise<readonly RoutePath[]>;
-  /** The prefixes of the same table, also those without a usable next hop, such as that of an aggregate. */
-  known(scope: RouteScope): Promise<readonly string[]>;
+  /** The prefixes that have a best path in BGP's own table. Absent if the profile has no command for it. */
+  readonly bgpTable?: ((scope: RouteScope) => Promise<readonly string[]>) | undefined;
   /** The paths of exactly this prefix, without listing the table. Empty if only a shorter prefix covers it. */
   route(scope: RouteScope, prefix: string): Promise<readonly RoutePath[]>;
 }

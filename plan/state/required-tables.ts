@@ -4,6 +4,8 @@ import { StateRead } from "./state-read.ts";
 import type { StateSubject } from "./state-report.ts";
 import { titlesText } from "./state-text.ts";
 import {
+  NOT_CONFIGURED,
+  NO_MODEL,
   NO_SESSIONS,
   PROTOCOLS,
   type Protocol,
@@ -56,6 +58,18 @@ export function requiredTableProblem(
   const repair = routing === UNKNOWN_ROUTING ? READ_CONFIGURATION : "Make this state readable";
   const remedy = `${repair}, or add except: [${names.join(", ")}] to each state check in the procedure or check file`;
   return `could not read ${titlesText(names)} (${readFailure(first, routing) ?? ""}). ${remedy}`;
+}
+
+/** For the default check, which names what it cannot read: only the tables that the configuration calls for are missed. */
+export function withRelevance(tables: readonly StateTable[], routing: Routing): readonly StateTable[] {
+  const required = requiredTables(routing);
+  return tables.map((table) => {
+    const { name, problem } = table;
+    if (problem === undefined) return table;
+    if (!required.includes(name))
+      return isFailedRead(table) && name !== "lldp" ? { name, problem: NOT_CONFIGURED } : table;
+    return problem === NO_MODEL ? { name, problem: "the device has no state model for it" } : table;
+  });
 }
 
 function requiredTables({ protocols }: Routing): readonly TableName[] {

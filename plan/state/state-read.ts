@@ -1,5 +1,7 @@
 /** One read of a device's tables, with the lookups that a comparison needs. */
 import { getOrCreate } from "../../model/grouped.ts";
+import type { PrefixName } from "./prefix-names.ts";
+import type { RouteScope } from "./prefix-source.ts";
 import { type PrefixGroup, type StateRow, type StateTable, type TableName, isUp, tableIn } from "./tables.ts";
 import { type KeyParts, type Total, isSameScope, keyParts, sumOf, totalsOf } from "./totals.ts";
 
@@ -17,6 +19,8 @@ export interface Reads {
   /** In a revert: the read before the reverted change. Only what worked then too can be lost. */
   readonly original: StateRead | undefined;
 }
+
+type Scope = KeyParts | RouteScope;
 
 const NONE: Prefixes = { paths: new Map(), named: undefined };
 
@@ -57,9 +61,35 @@ export class StateRead {
   }
 
   /** The counts of received prefixes in this VRF and address family, one for each established session. */
-  received(scope: KeyParts): readonly StateRow[] {
+  received(scope: Scope): readonly StateRow[] {
     const totals = [...this.totals("bgp-received").values()];
-    return totals.filter((total) => isSameScope(total, scope)).flatMap(({ rows }) => rows);
+    return totals.filter((total) => isSameScope(total, partsOf(scope))).flatMap(({ rows }) => rows);
+  }
+
+  /** Undefined unless the whole routing table was listed. */
+  routes(scope: Scope): Prefixes | undefined {
+    const total = this.totals("routes")
+      .values()
+      .find((each) => isSameScope(each, partsOf(scope)));
+    const listed = total && this.prefixes("routes", total.key);
+    if (total === undefined) return tableIn(this.#tables, "routes").lists && NONE;
+    return listed?.named === undefined ? listed : undefined;
+  }
+
+  /**
+   * Whether a BGP route without a supplier may come from another VRF or a VPN. Otherwise its peer has withdrawn it between
+   * two commands of this read.
+   */
+  mayImport(): boolean {
+    if (tableIn(this.#tables, "bgp-received").lists === undefined) return true;
+    const totals = [...this.totals("routes").values(), ...this.totals("bgp-received").values()];
+    return totals.some(({ vrf, family }) => vrf !== undefined || family === undefined);
+  }
+
+  /** Empty without a route, and undefined if the read does not tell. */
+  pathsTo(name: PrefixName): readonly PrefixGroup[] | undefined {
+    const routes = this.routes(name);
+    return routes && (routes.paths.get(name.prefix) ?? []);
   }
 
   /** `key` is that of a total, or of a row of received prefixes. Undefined if they were only counted, or not read. */
@@ -90,6 +120,10 @@ export class StateRead {
     const row = this.row(table, key);
     return row === undefined || (table === "bgp-received" && row.value === 0);
   }
+}
+
+function partsOf(scope: Scope): KeyParts {
+  return "detail" in scope ? scope : { name: "", vrf: scope.vrf, detail: scope.family, family: scope.family };
 }
 
 function pathsOf(groups: readonly PrefixGroup[]): Prefixes["paths"] {

@@ -2,13 +2,14 @@
 import { grouped } from "../../model/grouped.ts";
 import { visibleText } from "../../model/visible-text.ts";
 import { deviceRanges } from "../review/device-ranges.ts";
-import { counted } from "../text/value-text.ts";
+import { counted, namesText } from "../text/value-text.ts";
 import type { StateComparison } from "./compare-tables.ts";
-import { exceptHint } from "./except-hint.ts";
-import type { StateChange } from "./state-change.ts";
+import { exceptHint, gainHint, statementHint } from "./except-hint.ts";
+import { NEIGHBOR_LIMIT } from "./reach.ts";
+import { type StateChange, isGain } from "./state-change.ts";
 import type { StateDiff } from "./snapshots.ts";
 import type { StateReport } from "./state-report.ts";
-import { NO_MODEL, type RowName, TABLE_NAMES, type TableName } from "./tables.ts";
+import { NOT_CONFIGURED, NO_MODEL, type RowName, TABLE_NAMES, type TableName } from "./tables.ts";
 
 export const TABLE_TITLES: Readonly<Record<TableName, string>> = {
   interfaces: "interfaces",
@@ -41,7 +42,8 @@ export function rowText({ table, key }: RowName): string {
 
 function changeText(change: StateChange): string {
   const { table, key, prefix, before, after } = change;
-  if (prefix !== undefined) return table === "routes" ? `route to ${key}` : `advertisement of ${key}`;
+  if (prefix !== undefined && table === "routes") return `route to ${key}`;
+  if (prefix !== undefined) return `${isGain(change) ? "new " : ""}advertisement of ${key}`;
   const absent = typeof (before ?? after) === "number" ? 0 : "absent";
   return `${rowText(change)}: ${String(before ?? absent)} -> ${String(after ?? absent)}`;
 }
@@ -53,7 +55,11 @@ export function stateFailures({ changes, notCompared }: StateComparison): readon
 }
 
 function lossText(change: StateChange): string {
-  return change.prefix === undefined ? changeText(change) : `${changeText(change)} is lost`;
+  return change.prefix === undefined || isGain(change) ? changeText(change) : `${changeText(change)} is lost`;
+}
+
+function labelOf(change: StateChange): string {
+  return change.verdict === "loss" && isGain(change) ? "leaked" : LABELS[change.verdict];
 }
 
 function uncomparedLines(tables: StateComparison["notCompared"]): readonly string[] {
@@ -69,7 +75,9 @@ export function titlesText(tables: readonly TableName[]): string {
 
 /** A table that the device never had, or never filled, is no failed read. */
 function failedReads({ notCompared }: StateComparison): StateComparison["notCompared"] {
-  return notCompared.filter(({ reason, hadRows, empty }) => hadRows === true || (!empty && reason !== NO_MODEL));
+  return notCompared.filter(
+    ({ reason, hadRows, empty }) => hadRows === true || (!empty && reason !== NO_MODEL && reason !== NOT_CONFIGURED),
+  );
 }
 
 /** Whether a read failed, or no table was compared at all. */
@@ -89,7 +97,7 @@ export function diffSummary({ devices }: StateDiff): string {
   const total = changed.reduce((sum, { changes }) => sum + changes.length, 0);
   const gaps = gapsText(devices);
   if (total > 0) {
-    const found = `${counted(total, "difference")} on ${namesText(changed)}.`;
+    const found = `${counted(total, "difference")} on ${devicesText(changed)}.`;
     return gaps === "" ? found : `${found} The comparison is incomplete: ${gaps}.`;
   }
   if (gaps !== "") return `No difference found, but the comparison is incomplete: ${gaps}.`;
@@ -104,17 +112,17 @@ function gapsText(devices: StateDiff["devices"]): string {
     if (failed.length === 0) return "no table has entries";
     return failed.length === TABLE_NAMES.length ? "no table could be read" : `could not read ${titlesText(failed)}`;
   });
-  return [...byGap].map(([gap, group]) => `${gap} on ${namesText(group)}`).join("; ");
+  return [...byGap].map(([gap, group]) => `${gap} on ${devicesText(group)}`).join("; ");
 }
 
-function namesText(devices: StateDiff["devices"]): string {
+function devicesText(devices: StateDiff["devices"]): string {
   return visibleText(deviceRanges(devices.map(({ name }) => name)));
 }
 
 /** A verdict, and its details indented below it. */
 export function comparisonLines(label: string, comparison: StateComparison, omitted: number = 0): readonly string[] {
   const details = [
-    ...comparison.changes.map((change) => `${LABELS[change.verdict]}: ${changeText(change)}`),
+    ...comparison.changes.map((change) => `${labelOf(change)}: ${changeText(change)}`),
     ...prefixNotes(comparison),
     ...uncomparedLines(comparison.notCompared),
   ];
@@ -135,7 +143,15 @@ interface ReportedOutcome {
 
 /** A change that was undone before the second read has no state to show. */
 function shownReports({ kind, state = [] }: ReportedOutcome): readonly StateReport[] {
-  return state.filter(({ after }) => kind === "applied" || after !== undefined);
+  return state.filter((report) => (kind === "applied" || report.after !== undefined) && !isUneventful(report));
+}
+
+/** `applied` says as much. */
+function isUneventful(report: StateReport): boolean {
+  const { isDefault, undone, changes, awaited = [], unchecked = [] } = report;
+  return (
+    isDefault === true && !undone && changes.length + awaited.length + unchecked.length === 0 && !isIncomplete(report)
+  );
 }
 
 export function stateReportLines(outcome: ReportedOutcome): readonly string[] {
@@ -146,7 +162,7 @@ export function stateReportLines(outcome: ReportedOutcome): readonly string[] {
 export function stateReportItems(outcome: ReportedOutcome): readonly string[] {
   return shownReports(outcome).flatMap((report) => {
     const [verdict = "", ...details] = reportLines(report);
-    const label = visibleText(subjectText(report)) + (report.repeated ? " after the batch wait" : "");
+    const label = visibleText(subjectText(report)) + momentText(report);
     return [verdict, ...details.map((line) => `${label}: ${line.trim()}`)];
   });
 }
@@ -159,11 +175,43 @@ function subjectText({ name, witness }: StateReport): string {
   return witness ? `witness ${name}` : "state";
 }
 
+function momentText({ repeated, undone }: StateReport): string {
+  if (undone) return " after the undo";
+  return repeated ? " after the batch wait" : "";
+}
+
+function undoneLines(report: StateReport): readonly string[] {
+  const failures = stateFailures(report);
+  const verdict = failures.length === 0 ? "back as before the change" : "not back";
+  return [`${subjectText(report)}${momentText(report)}: ${verdict}`, ...failures.map((each) => `  ${each}`)].map(
+    visibleText,
+  );
+}
+
 function reportLines(report: StateReport): readonly string[] {
-  const { repeated, omitted = 0, before = "", after = "" } = report;
+  if (report.undone) return undoneLines(report);
+  const { repeated, omitted = 0, before = "", after = "", unchecked } = report;
+  const leftOut = unchecked ? [visibleText(`  not checked: ${deviceRanges(unchecked)} (${NEIGHBOR_LIMIT})`)] : [];
+  if (report.isDefault && report.compared.length === 0 && report.after === undefined)
+    return [visibleText(`${subjectText(report)}: not checked (${firstReason(report)})`), ...leftOut];
   const label = `${subjectText(report)} before and after${repeated ? " the batch wait" : ""}`;
   const rest = omitted > 0 ? [`  and ${String(omitted)} more. Run: tenure state diff ${before} ${after}`] : [];
   // A revert takes no `except`.
-  const hint = report.checked && !report.isUndo ? exceptHint(report, omitted) : [];
-  return [...comparisonLines(label, report, omitted), ...rest, ...hint];
+  const hint =
+    report.checked && !report.isUndo
+      ? [
+          ...gainHint(report),
+          ...exceptHint(report, omitted),
+          ...(report.isDefault ? statementHint(report, report.name) : []),
+        ]
+      : [];
+  const awaited = (report.awaited ?? []).map(rowText);
+  const unproven =
+    awaited.length === 0 ? [] : [visibleText(`  not checked: ${namesText(awaited)} could still time out`)];
+  const shown = report.isDefault ? { ...report, notCompared: failedReads(report) } : report;
+  return [...comparisonLines(label, shown, omitted), ...rest, ...unproven, ...leftOut, ...hint];
+}
+
+function firstReason({ notCompared }: StateComparison): string {
+  return notCompared.find(({ reason }) => reason !== NO_MODEL)?.reason ?? NO_MODEL;
 }

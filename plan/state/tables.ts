@@ -1,4 +1,4 @@
-/** The operational state of a device as keyed tables. They hold no counters or uptimes, so an undisturbed device repeats them. */
+/** The operational state of a device as keyed tables. An undisturbed device repeats their keys and values. */
 
 export const TABLE_NAMES = ["interfaces", "bgp", "bgp-received", "bgp-sent", "ospf", "isis", "lldp", "routes"] as const;
 export type TableName = (typeof TABLE_NAMES)[number];
@@ -15,6 +15,12 @@ export interface StateRow {
   readonly of?: string | undefined;
   /** Of a BGP session: the device says that the peer is in its own AS. Any other peer counts as external. */
   readonly internal?: true | undefined;
+  /** Of a BGP session: its negotiated hold time and its age in seconds, and its counts of messages. */
+  readonly uptime?: number | undefined;
+  readonly hold?: number | undefined;
+  readonly messages?: { readonly sent: number; readonly received: number } | undefined;
+  /** Of an adjacency: the seconds until it ends without a hello. */
+  readonly expires?: number | undefined;
 }
 
 /** A row of one device, whatever its value. */
@@ -80,6 +86,7 @@ export interface RowFields {
 export const NO_MODEL = "no supported state model";
 export const SKIPPED = "skipped by the provider option skipReads";
 
+export const NOT_CONFIGURED = "not configured";
 export const NO_SESSIONS = "the device reports none of its configured BGP sessions";
 
 const UP_STATES: ReadonlySet<unknown> = new Set(["up", "established", "full", "2-way", "present"]);
@@ -103,6 +110,18 @@ export function listedPrefixes(tables: readonly StateTable[]): number {
 
 export function withoutLists(tables: readonly StateTable[]): readonly StateTable[] {
   return tables.map(({ lists: _lists, ...table }) => table);
+}
+
+/** They are evidence only for the check that has just read them. */
+export function withoutTimers(tables: readonly StateTable[]): readonly StateTable[] {
+  const lasting = ({
+    hold: _hold,
+    uptime: _uptime,
+    messages: _messages,
+    expires: _expires,
+    ...row
+  }: StateRow): StateRow => row;
+  return tables.map((table) => (table.rows === undefined ? table : { ...table, rows: table.rows.map(lasting) }));
 }
 
 export function internalSessions(tables: readonly StateTable[]): ReadonlySet<string> {

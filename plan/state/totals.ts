@@ -1,5 +1,6 @@
 /** The rows of the count tables, added up for each routing table or peer. */
 import { groupBy } from "../../model/grouped.ts";
+import { ipv6Address } from "../../model/values/canonical-address.ts";
 import type { Family } from "./prefix-source.ts";
 import type { StateRow, StateTable } from "./tables.ts";
 
@@ -32,6 +33,11 @@ export function inVrf(name: string, vrf: string | undefined): string {
   return vrf === undefined ? name : `${name} vrf ${vrf}`;
 }
 
+/** The key of a configured peer's session. IOS configures addresses in upper case. */
+export function sessionKey({ peer, vrf }: { readonly peer: string; readonly vrf?: string | undefined }): string {
+  return inVrf(ipv6Address(peer), vrf);
+}
+
 /** Sent prefixes have a total for each peer. Routes and received prefixes have one for each VRF and address family. */
 export function totalsOf({ name, rows = [] }: StateTable): readonly Total[] {
   const keyOf = (row: StateRow): string => {
@@ -46,6 +52,11 @@ export function totalsOf({ name, rows = [] }: StateTable): readonly Total[] {
 /** These routes follow from the configuration, and from interfaces, which have their own table. No total includes them. */
 export function isLocalSource(name: string): boolean {
   return /^(?:connected|direct|local|static|kernel)/iu.test(name);
+}
+
+/** The routes of an EVPN or VPN come and go with its hosts and sites. */
+export function isOverlay({ detail = "" }: KeyParts): boolean {
+  return /vpn/iu.test(detail);
 }
 
 export function sumOf(rows: readonly StateRow[]): number {

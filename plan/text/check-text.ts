@@ -1,5 +1,6 @@
 import type { CheckSubject, HealthCheck, MonitoredKind, StateTerms } from "../documents/health-check.ts";
 import type { PlanSection } from "../documents/plan-document.ts";
+import { type Subjects, listedLosses } from "../state/expected-state.ts";
 import { DEFAULT_TOLERANCE } from "../state/tables.ts";
 import { namesText } from "./value-text.ts";
 
@@ -18,10 +19,30 @@ export function checkText(check: HealthCheck): string {
 
 /** The check, and what it does not compare prefix by prefix. */
 export function stateNotes({ state, deletedPrefixes = [] }: PlanSection): readonly string[] {
-  if (state === undefined) return [];
+  if (state === undefined || state.noTables) return [];
   if (state.onLoss !== "undo") return [stateTermsText(state)];
   const devices = [{ ...state, name: "this device" }, ...state.witnesses];
   return [stateTermsText(state), countsText(state, devices), ...deletedText(deletedPrefixes)];
+}
+
+/** What the approver must know of a check: that there is none, or what it lets pass. */
+export function lossNotes(section: PlanSection): readonly string[] {
+  const { state, deletedPrefixes = [] } = section;
+  if (state?.noTables) return ["Not checked after the write: the device has no supported state model."];
+  if (state?.reach === undefined) return [];
+  const listed = listedLosses(section);
+  const prefixes = state.isDefault ? deletedPrefixes.map((each) => each.replace(/@default$/u, "")) : [];
+  const { removesVrfs = [], movesOverlay } = state.reach;
+  const services = [...removesVrfs.map((name) => `VRF ${name}`), ...(movesOverlay ? ["VPN and EVPN routes"] : [])];
+  const names = [...subjectNames(listed), ...services, ...prefixes];
+  return names.length === 0 ? [] : [`Expected loss: ${names.join(", ")}.`];
+}
+
+export function subjectNames({ interfaces, sessions }: Subjects): readonly string[] {
+  return [
+    ...[...new Set(interfaces)].map((name) => `interface ${name}`),
+    ...sessions.map((name) => `BGP session ${name}`),
+  ];
 }
 
 /** Where counts decide in place of prefixes. */

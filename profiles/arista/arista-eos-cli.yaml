@@ -47,6 +47,8 @@ shell:
       - '^BGP neighbor is (?<name>[^\s,]+),(?:.* (?<internal>internal) link)?'
       - '^\s+BGP version .*, VRF (?<vrf>\S+)'
       - '^\s+BGP state is (?<state>\w+)'
+      - ' Established, up for (?<uptime>\d\d:\d\d:\d\d)'
+      - '^\s+Total messages: +(?<sent>\d+) +(?<received>\d+)'
     ignore: ['^% BGP inactive']
   tables:
     bgp-received:
@@ -64,12 +66,12 @@ shell:
     ospf:
       - command: show ip ospf neighbor vrf all
         strict: true
-        patterns: ['^(?<name>\S+) +(?:\d+ +)?\S+ +\d+ +(?<state>2 ?WAYS?|[A-Z]+)\b.* [\d.]+ +(?<interface>\S+)$']
+        patterns: ['^(?<name>\S+) +(?:\d+ +)?\S+ +\d+ +(?<state>2 ?WAYS?|[A-Z]+)\b.* [\d.]+ +(?<interface>\S+)$', ' (?<expires>\d\d:\d\d:\d\d) +[\d.]+ +\S+$']
         ignore: ['^Neighbor ID ']
     isis:
       - command: show isis neighbors vrf all
         strict: true
-        patterns: ['^\S+ +\S+ +(?<name>\S+) +(?<level>L1L2|L1|L2) +(?<interface>\S+) +\S+ +(?<state>[A-Z]+) +\d+']
+        patterns: ['^\S+ +\S+ +(?<name>\S+) +(?<level>L1L2|L1|L2) +(?<interface>\S+) +\S+ +(?<state>[A-Z]+) +(?<expires>\d+)']
         ignore: ['^Instance +VRF ', '^! IS-IS \S+ is shutdown']
     lldp:
       - command: show lldp neighbors
@@ -114,6 +116,11 @@ shell:
       ipv4: show ip bgp neighbors {peer} advertised-routes vrf {vrf}
       ipv6: show ipv6 bgp peers {peer} advertised-routes vrf {vrf}
       patterns: *bgp-rows
+      ignore: *bgp-headings
+    bgp:
+      ipv4: show ip bgp vrf {vrf}
+      ipv6: show ipv6 bgp vrf {vrf}
+      patterns: ['(?=(?:[^\d:]{0,4}(?<best>>))?)[^\d:]{0,11} (?<prefix>[\da-f.:]+/\d+)(?: .*)?']
       ignore: *bgp-headings
     prePolicy:
       ipv4: show ip bgp neighbors {peer} received-routes vrf {vrf}

@@ -103,6 +103,9 @@ shell:
     patterns:
       - '^BGP neighbor is \*?(?<name>[^\s,]+),(?:\s+vrf (?<vrf>[^\s,]+),)?(?:.* (?<internal>internal) link)?'
       - '^\s*(?:BGP|Session) state = (?<state>\w+)'
+      - ' Established, up for (?<uptime>\d\d:\d\d:\d\d)'
+      - '^\s*Last read .* hold time is (?<hold>\d+)'
+      - '^    Total: +(?<sent>\d+) +(?<received>\d+)'
       - '^\s+For address family: (?<family>.*\S)'
       - '^\s*Prefixes Current:\s+\d+\s+(?<accepted>\d+)'
     ignore: ['^% BGP not active', '^For address family: ']
@@ -126,12 +129,12 @@ shell:
     ospf:
       - command: show ip ospf neighbor
         strict: true
-        patterns: ['^(?<name>\S+) +\d+ +(?<state>\w+)/.* [\d.]+ +(?<interface>\S+)$']
+        patterns: ['^(?<name>\S+) +\d+ +(?<state>\w+)/.* [\d.]+ +(?<interface>\S+)$', ' (?<expires>\d\d:\d\d:\d\d) +[\d.]+ +\S+$']
         ignore: ['^Neighbor ID ']
     isis:
       - command: show isis neighbors
         strict: true
-        patterns: ['^(?<name>\S+) +(?<level>L1L2|L1|L2) +(?<interface>\S+) +(?:[\d.]+ +)?(?<state>[A-Z]+) +\d+']
+        patterns: ['^(?<name>\S+) +(?<level>L1L2|L1|L2) +(?<interface>\S+) +(?:[\d.]+ +)?(?<state>[A-Z]+) +(?<expires>\d+)']
         ignore: ['^Tag \S+:', '^System Id ']
     lldp:
       - command: show lldp neighbors
@@ -228,6 +231,16 @@ shell:
         ipv4: show bgp vpnv4 unicast vrf {vrf} neighbors {peer} advertised-routes
         ipv6: show bgp vpnv6 unicast vrf {vrf} neighbors {peer} advertised-routes
       patterns: *bgp-rows
+      ignore: *bgp-headings
+    bgp:
+      ipv4: show bgp ipv4 unicast
+      ipv6: show bgp ipv6 unicast
+      inVrf:
+        ipv4: show bgp vpnv4 unicast vrf {vrf}
+        ipv6: show bgp vpnv6 unicast vrf {vrf}
+      patterns:
+        - '(?=(?:[^\d:]{0,4}(?<best>>))?)[^\d:]{0,7}?(?<prefix>\d+\.[\d.]+(?:/\d+)?|[\dA-Fa-f]*:[\dA-Fa-f:.]+/\d+)(?: .*)?'
+        - '(?=(?:[^\d:]{0,4}(?<best>>))?)(?<another>[^\d:]{0,5}[^\s\d:]) {12}.*'
       ignore: *bgp-headings
     prePolicy:
       ipv4: show bgp ipv4 unicast neighbors {peer} received-routes

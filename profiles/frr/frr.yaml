@@ -47,6 +47,9 @@ shell:
       - '^Instance (?<instance>\S+):'
       - '^BGP neighbor (?:is|on) \*?(?<name>\S+)[,:] (?:.*[ -](?<internal>internal) link)?'
       - '^\s+BGP state = (?<state>\w+)'
+      - ' Established, up for (?<uptime>\d\d:\d\d:\d\d)'
+      - '^  Hold time is (?<hold>\d+)'
+      - '^    Total: +(?<sent>\d+) +(?<received>\d+)'
       - '^ For address family: (?<family>.+)'
       - '^  (?<accepted>\d+) accepted(?: prefixes|,)'
     ignore: ['^bgpd is not running', '^% (?:BGP instance not found|No BGP neighbors found)']
@@ -67,13 +70,13 @@ shell:
     ospf:
       - command: show ip ospf vrf all neighbor
         strict: true
-        patterns: ['^(?<name>[\d.]+) +\d+ +(?<state>[\w-]+)/.* (?<interface>[^\s:]+)(?::[\d.]+)?(?: +\d+){3}$']
+        patterns: ['^(?<name>[\d.]+) +\d+ +(?<state>[\w-]+)/.* (?<interface>[^\s:]+)(?::[\d.]+)?(?: +\d+){3}$', ' (?<expires>(?:\d+m)?[\d.]+s) +[\d.]+ +\S+(?: +\d+){3}$']
         ignore: ['^ospfd is not running', '^(?:% )?OSPF (?:is not enabled|instance not found)', '^VRF Name: ', '^Neighbor ID ']
     isis:
       # In the brief form, a long name touches the next column.
       - command: show isis vrf all neighbor detail
         strict: true
-        patterns: ['^ {1,2}(?<name>\S+)$', '^    Interface: (?<interface>.+?), Level: (?<level>\d), State: (?<state>[A-Za-z]+)']
+        patterns: ['^ {1,2}(?<name>\S+)$', '^    Interface: (?<interface>.+?), Level: (?<level>\d), State: (?<state>[A-Za-z]+)(?:, Expires in (?<expires>(?:\d+m)?\d+s))?']
         ignore: ['^isisd is not running', '^Area \S+:', '^    (?!Interface: )']
     routes:
       - command: show ip route vrf all summary
@@ -123,6 +126,14 @@ shell:
       ipv6: show bgp vrf {vrf} ipv6 unicast neighbors {peer} advertised-routes
       patterns: *bgp-rows
       ignore: *bgp-headings
+    bgp:
+      ipv4: show bgp vrf {vrf} ipv4 unicast
+      ipv6: show bgp vrf {vrf} ipv6 unicast
+      patterns:
+        - '(?=(?:[^\d:]{0,4}(?<best>>))?)[^\d:]{0,6}?(?<prefix>[\da-f.:]+/\d+)(?: .*)?'
+        - '(?=(?:[^\d:]{0,4}(?<best>>))?)(?<another>[^\d:]{0,5}[^\s\d:]) {12}.*'
+        - 'Displayed +(?<total>\d+) routes and \d+ total paths'
+      ignore: ['^(?:BGP table version is|Default local pref|No BGP prefixes|[\w ]+ codes:) ', '^ +Network +Next Hop ', '^ {12}']
     prePolicy:
       ipv4: show bgp vrf {vrf} ipv4 unicast neighbors {peer} received-routes
       ipv6: show bgp vrf {vrf} ipv6 unicast neighbors {peer} received-routes

@@ -17,6 +17,7 @@ interface Listing {
 }
 
 export function cliPrefixSource(rules: PrefixRules, run: RunCommand): PrefixSource {
+  const { bgp } = rules;
   const protocols = new Map(Object.entries(rules.protocols ?? {}));
   const list = async (rule: ListingRule, scope: RouteScope, values: Values = {}): Promise<Listing> => {
     const command = commandIn(rule, scope, values);
@@ -31,14 +32,13 @@ export function cliPrefixSource(rules: PrefixRules, run: RunCommand): PrefixSour
       const paths = usablePaths(await list(rules.routes, scope), protocols);
       return paths.filter(({ prefix }) => !LINK_LOCAL_OR_MULTICAST.test(prefix));
     },
-    async known(scope) {
-      const { entries } = await list(rules.routes, scope);
-      return [...new Set(entries.map(({ prefix }) => prefix))].filter((each) => !LINK_LOCAL_OR_MULTICAST.test(each));
-    },
     async route(scope, prefix) {
       const paths = usablePaths(await list(rules.route, scope, prefixValues(prefix)), protocols);
       return paths.filter((path) => path.prefix === prefix);
     },
+    bgpTable:
+      bgp &&
+      (async (scope) => (await list(bgp, scope)).entries.filter(({ isBest }) => isBest).map(({ prefix }) => prefix)),
     received: (scope) => peerPrefixes(rules.received, scope),
     sent: (scope) => peerPrefixes(rules.sent, scope),
     prePolicy: async (scope) => (rules.prePolicy === undefined ? [] : peerPrefixes(rules.prePolicy, scope)),

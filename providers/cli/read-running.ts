@@ -29,8 +29,8 @@ export async function readRunning(
 ): Promise<RawRead> {
   const dialect = requireDialect(shell, schema);
   const { lines: running, output: remarks } = await readLines(shell, rules, dialect);
-  const readAgain = async (): Promise<string> => textOf(dialect, (await readLines(shell, rules, dialect)).lines);
-  if (rules.end === undefined && textOf(dialect, running) !== (await readAgain()))
+  const readAgain = async (): Promise<string> => steadyText(dialect, (await readLines(shell, rules, dialect)).lines);
+  if (rules.end === undefined && steadyText(dialect, running) !== (await readAgain()))
     throw incomplete(
       shell,
       "two reads in a row differ",
@@ -39,7 +39,7 @@ export async function readRunning(
   requireDaemons(shell, dialect.daemons, await runningDaemons(shell, rules));
   const lines = await withExtraLines(shell, dialect, running);
   const stated = facts.map((pattern) => new RegExp(pattern, "mu").exec(remarks)?.[0] ?? "");
-  const digest = digestOfParts([textOf(dialect, lines), ...stated]);
+  const digest = digestOfParts([textOf(lines), ...stated]);
   return { digest, parse: () => withReplyDigest({ ...configRead(shell, schema, lines), remarks }, digest) };
 }
 
@@ -56,10 +56,13 @@ function configRead(shell: Shell, schema: Schema, lines: readonly Line[]): Confi
 }
 
 /** Without the secrets that differ in each read. */
-function textOf(dialect: Dialect, lines: readonly Line[]): string {
-  const steady = (text: string): string => (isOpaque(dialect.secrets, text) ? withoutSecret(dialect, text) : text);
+function steadyText(dialect: Dialect, lines: readonly Line[]): string {
+  return textOf(lines, (text) => (isOpaque(dialect.secrets, text) ? withoutSecret(dialect, text) : text));
+}
+
+function textOf(lines: readonly Line[], shown = (text: string): string => text): string {
   return lines
-    .map(({ text, body = "", children }) => `${steady(text)}\0${body}\0${textOf(dialect, children)}\x01`)
+    .map(({ text, body = "", children }) => `${shown(text)}\0${body}\0${textOf(children, shown)}\x01`)
     .join("");
 }
 

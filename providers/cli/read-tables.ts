@@ -3,7 +3,7 @@ import { getOrCreate } from "../../model/grouped.ts";
 import type { TableRule } from "../../plan/device/profile/cli-tables.ts";
 import { type ShellRules, tableRules } from "../../plan/device/profile/cli-rules.ts";
 import type { TableSource } from "../../plan/state/collect-tables.ts";
-import { SKIPPED, type StateRow, type TableName, stateRow } from "../../plan/state/tables.ts";
+import { SKIPPED, type StateRow, type TableName, isUp, stateRow } from "../../plan/state/tables.ts";
 import { peerSubject } from "../../resources/status.ts";
 import { type CommandOutput, followUpOutputs } from "./follow-ups.ts";
 import { type Groups, refusalIn } from "./output-groups.ts";
@@ -13,17 +13,18 @@ import { type RunCommand, refusedCommand, unknownOutput } from "./show-command.t
 export function cliTableSource(rules: ShellRules, run: RunCommand, skipped: readonly string[] = []): TableSource {
   const outputs = new Map<string, Promise<string>>();
   const runOnce: RunCommand = (command) => getOrCreate(outputs, command, () => run(command));
-  const read = async (name: TableName): Promise<readonly StateRow[]> => {
-    if (skipped.includes("state") || skipped.includes(`state-${name}`)) throw new Error(SKIPPED);
+  const read = async (name: TableName, isNamed: boolean): Promise<readonly StateRow[]> => {
+    if (!isNamed && (skipped.includes("state") || skipped.includes(`state-${name}`))) throw new Error(SKIPPED);
+    const onUnknown = isNamed ? ignoreLine : refuseLine;
     let rows: readonly StateRow[] = [];
     for (const rule of tableRules(rules, name)) {
       const first = { command: rule.command, text: await runOnce(rule.command) };
       const later = await followUpOutputs(rule, first.text, runOnce);
-      rows = rows.concat(parseTable(name, rule, [first, ...later]));
+      rows = rows.concat(parseTable(name, rule, [first, ...later], onUnknown));
     }
     return rows;
   };
-  return (name) => (tableRules(rules, name).length === 0 ? undefined : () => read(name));
+  return (name, use) => (tableRules(rules, name).length === 0 ? undefined : () => read(name, use === "named"));
 }
 
 interface Line {
@@ -38,37 +39,81 @@ interface Line {
  *      For address family: IPv4 Unicast       family
  *         Prefixes Current:    3    7         count: the row "192.0.2.1 vrf red (ipv4 unicast)"
  *
- * Throws unless the output is understood. Rows that were overlooked would pass for rows that do not exist.
+ * By default it throws unless the output is understood. Rows that were overlooked would pass for rows that do not exist.
  */
-export function parseTable(table: TableName, rule: TableRule, outputs: readonly CommandOutput[]): readonly StateRow[] {
+export function parseTable(
+  table: TableName,
+  rule: TableRule,
+  outputs: readonly CommandOutput[],
+  onUnknown: (line: Line) => void = refuseLine,
+): readonly StateRow[] {
   const lines = outputs.flatMap((output) => linesOf(output, rule));
   const patterns = rule.patterns.map((each) => new RegExp(each, "u"));
   const rows: StateRow[] = [];
+  const hasEntries = table === "bgp" || table === "interfaces";
   let known: Groups = { family: rule.family };
   let lacksState: Line | undefined;
   for (const each of lines) {
     const found = patterns.flatMap<Groups>((pattern) => pattern.exec(each.line)?.groups ?? []);
-    if (found.length === 0 && rule.strict === true) throw unparsable(each);
+    if (found.every(isOnlyTimer) && rule.strict === true) onUnknown(each);
     for (const groups of found) {
-      if (groups["name"] !== undefined && (table === "bgp" || table === "interfaces")) {
-        if (lacksState !== undefined) throw unparsable(lacksState);
+      if (groups["name"] !== undefined && hasEntries) {
+        if (lacksState !== undefined) onUnknown(lacksState);
         lacksState = each;
+        known = { ...known, vrf: undefined };
       }
       known = { ...known, ...groups };
       const value = valueIn(table, groups);
-      if (value === undefined) continue;
-      rows.push(rowOf(table, { ...known, ...each.output.groups }, value));
-      lacksState = undefined;
+      if (value !== undefined) {
+        rows.push(rowOf(table, { ...known, ...each.output.groups }, value));
+        lacksState = undefined;
+      }
+      const last = lacksState === undefined ? rows.at(-1) : undefined;
+      if (last === undefined) continue;
+      const timers = isUp(last.value) ? timersIn(groups) : {};
+      // The VRF of an entry may follow its state.
+      const namesVrf = hasEntries && groups["vrf"] !== undefined;
+      const renamed = namesVrf ? rowOf(table, { ...known, ...each.output.groups }, last.value) : {};
+      rows[rows.length - 1] = { ...timers, ...last, ...renamed };
     }
   }
-  if (lacksState !== undefined) throw unparsable(lacksState);
+  if (lacksState !== undefined) onUnknown(lacksState);
   const unmatched = rows.length > 0 ? undefined : lines.find(({ line }) => patterns.every((each) => !each.test(line)));
-  if (unmatched !== undefined) throw unparsable(unmatched);
+  if (unmatched !== undefined) onUnknown(unmatched);
   return rows;
 }
 
-function unparsable({ line, output }: Line): Error {
-  return unknownOutput(output.command, line);
+function isOnlyTimer(groups: Groups): boolean {
+  return Object.keys(groups).join() === "expires";
+}
+
+/** They follow the state of their row. */
+function timersIn({
+  hold,
+  uptime,
+  sent,
+  received,
+  expires,
+}: Groups): Pick<StateRow, "hold" | "uptime" | "messages" | "expires"> {
+  return {
+    ...(hold !== undefined && { hold: Number(hold) }),
+    ...(uptime !== undefined && { uptime: secondsIn(uptime) }),
+    ...(sent !== undefined && { messages: { sent: Number(sent), received: Number(received) } }),
+    ...(expires !== undefined && { expires: secondsIn(expires) }),
+  };
+}
+
+/** Such as `38.120s`, `1m05s` or `00:00:38`. Rounded up, because the journal stores no fractions. */
+function secondsIn(text: string): number {
+  return Math.ceil((text.match(/[\d.]+/gu) ?? []).reduce((sum, each) => sum * 60 + Number(each), 0));
+}
+
+function ignoreLine(): void {
+  // A named check uses the rows that are understood.
+}
+
+function refuseLine({ line, output }: Line): never {
+  throw unknownOutput(output.command, line);
 }
 
 /** Throws if the device refused. IOS ends a line with a backslash after a name that is too long for its column. */

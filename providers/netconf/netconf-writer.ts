@@ -236,7 +236,8 @@ async function pendingReply(request: Promise<rpc.Acknowledged>): Promise<Pending
 
 function savingOf({ session, profile }: Target): Saving {
   const { save = "if-advertised" } = profile;
-  if (save === "none" || save === "by-commit") return { method: save };
+  if (save === "by-commit") return { method: save };
+  if (save === "none" || save === "not-needed") return { method: "none" };
   // Without a distinct startup datastore, running itself is persistent (RFC 8342, 5.1.3).
   if (save === "if-advertised" && !session.capabilities.startup) return { method: "by-commit" };
   if (typeof save === "string") return { method: "copy-config", save: () => rpc.copyToStartup(session) };

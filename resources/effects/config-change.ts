@@ -41,6 +41,7 @@ export interface DeviceObject<Spec = unknown> extends StatusSubject {
   /** Its own entry, and those of its namesakes. They may belong to either side. */
   readonly entries: readonly ConfigNode[];
   readonly filters?: readonly RouteFilter<AddressFamily>[] | undefined;
+  readonly endsImplicitly?: Found["endsImplicitly"] | undefined;
   readonly foreignProtocols?: readonly string[] | undefined;
   /** Of a peer: the AS number that it sees. */
   readonly localAs?: number | undefined;
@@ -144,7 +145,10 @@ export class ConfigChange {
     const { schema } = this.trees.before;
     const { found, unread } = readResources(kind, this.family, { schema, desired, bridgeIds });
     const objects = new Map<string, DeviceObject>();
-    for (const [key, { spec, nodes, allFilters: filters, session, vlanNodes = [], unreadFields }] of found)
+    for (const [
+      key,
+      { spec, nodes, allFilters: filters, session, vlanNodes = [], unreadFields, endsImplicitly },
+    ] of found)
       objects.set(key, {
         ...subjectOf(kind, spec),
         spec,
@@ -152,6 +156,7 @@ export class ConfigChange {
         entries: nodes.slice(0, 1),
         filters,
         unreadFields,
+        endsImplicitly,
         foreignProtocols: session?.foreignProtocols,
         localAs: session?.localAs,
         vlanPaths: pathsOf(vlanNodes),

@@ -24,8 +24,8 @@ export function distinctEffects(effects: readonly Effect[]): readonly Effect[] {
   const merged = effects.map((effect) => {
     // Each broken reference names its own users.
     const fuller = effect.isBrokenReference ? undefined : fullerThan(effect);
-    const { kind, message, isBrokenReference } = fuller ?? effect;
-    return { kind, message, paths: effect.paths, ...(isBrokenReference && { isBrokenReference }) };
+    const { kind, code, values, message, isBrokenReference } = fuller ?? effect;
+    return { kind, code, values, message, paths: effect.paths, ...(isBrokenReference && { isBrokenReference }) };
   });
   return [...grouped(merged, ({ message }) => message).values()].flatMap(([first, ...rest]) =>
     first === undefined ? [] : { ...first, paths: [first, ...rest].flatMap(({ paths }) => paths) },

@@ -1,4 +1,5 @@
 /** Changes to the features that no kind covers, such as multihoming. */
+import { type CodedText, coded } from "../../model/coded-text.ts";
 import { type InstancePath, localName } from "../../model/path.ts";
 import { type Children, childrenIn, segmentOf } from "../../model/tree.ts";
 import { listed } from "../spec-differences.ts";
@@ -9,24 +10,24 @@ interface Changed {
   readonly isRemoved: boolean;
 }
 
-export function featureEffects(change: ConfigChange): { message: string; paths: readonly InstancePath[] }[] {
+export function featureEffects(change: ConfigChange): (CodedText & { paths: readonly InstancePath[] })[] {
   const { before, after } = change.trees;
   return Object.entries(change.side("before").family.nativeFeatures ?? {}).flatMap(([feature, subtrees]) =>
     subtrees
       .flatMap((subtree) => unshared(before.roots, after.roots, subtree.split("/").map(localName), []))
       .filter(({ path }) => change.changesAt(path))
-      .map(({ path, isRemoved }) => ({
-        message: `${featureName(path)} (${feature}) ${isRemoved ? "is removed" : `changes${changedEntries(change, path)}`}`,
-        paths: [path],
-      })),
+      .map((each) => ({ ...featureText(change, feature, each), paths: [each.path] })),
   );
 }
 
-/** Such as ` at interface ae0.0`. Empty if only other settings change. */
-function changedEntries(change: ConfigChange, path: InstancePath): string {
+/** A change names its entries, as in ` at interface ae0.0`, but no other settings. */
+function featureText(change: ConfigChange, feature: string, { path, isRemoved }: Changed): CodedText {
+  const name = featureName(path);
+  if (isRemoved) return coded("removed-feature", [name], `${name} (${feature}) is removed`);
   const entries = change.changedChildren(path).filter((child) => child.at(-1)?.kind === "entry");
   const names = entries.map((child) => featureName(child.slice(-1))).sort();
-  return names.length === 0 ? "" : ` at ${listed(names)}`;
+  const places = names.length === 0 ? "" : ` at ${listed(names)}`;
+  return coded("changed-feature", [name, names], `${name} (${feature}) changes${places}`);
 }
 
 export function featureName(path: InstancePath): string {

@@ -1,32 +1,25 @@
 /** Says in vendor-neutral words what a change takes away or opens. It claims only what `read` knows. */
-import { appendTo, grouped } from "../../model/grouped.ts";
+import { coded } from "../../model/coded-text.ts";
+import { appendTo } from "../../model/grouped.ts";
 import { type InstancePath, formatInstancePath, isWithin, segmentKey } from "../../model/path.ts";
-import type { DataTree } from "../../model/tree.ts";
 import { CORE_KINDS } from "../kinds.ts";
-import { type AclSpec, matchesAll } from "../kinds/acl.ts";
+import type { AclSpec } from "../kinds/acl.ts";
 import { isFromTemplate } from "../mapping/unread-fields.ts";
-import { findMentions } from "../references/mentions.ts";
 import { definitionOf, filterName } from "../references/named-objects.ts";
 import { specUsers } from "../references/object-users.ts";
-import {
-  type ConfigChange,
-  type DeviceObject,
-  type KindChange,
-  type KindName,
-  SIDES,
-  type SpecOf,
-} from "./config-change.ts";
-import { reservedAddressWarnings } from "./interface-effects.ts";
-import { lostSubnets, usersText } from "./lost-subnets.ts";
+import { type ConfigChange, type DeviceObject, type KindChange, type KindName, type SpecOf } from "./config-change.ts";
+import { changedVlans, reservedAddressWarnings } from "./interface-effects.ts";
+import { lostSubnetEffect, lostSubnets } from "./lost-subnets.ts";
 import { missingActionEffects } from "./missing-actions.ts";
-import { changedFilterPaths, filterEffects, foreignRouteEffects, newPeerEffects } from "./route-filters.ts";
-import { attachmentEffects, removalEffects, specEffects } from "./spec-effects.ts";
-import { type Statement, asStatement, refiltered, removal } from "./statements.ts";
+import { foreignRouteEffects } from "./foreign-routes.ts";
+import { removalEffects, specEffects } from "./spec-effects.ts";
+import { type Statement, removal } from "./statements.ts";
 import { labelOf, when } from "./wording.ts";
 import { activeInterfaces, interruptedVnis, localBridgeWarnings } from "./fabric-effects.ts";
 import { listed } from "../spec-differences.ts";
 import { NATIVE } from "../kinds/native.ts";
 import { changesOutsideBridges } from "./own-changes.ts";
+import { filterUses } from "./filter-uses.ts";
 import { featureEffects } from "./feature-effects.ts";
 
 export interface Effect extends Statement {
@@ -58,8 +51,9 @@ function isFilterKind(kind: KindName): kind is FilterKind {
 export function findEffects(change: ConfigChange): readonly Effect[] {
   const ofKinds = (Object.keys(CORE_KINDS) as KindName[]).flatMap((kind) => {
     const { hasFailed, differences } = change.touched(kind);
+    const unread = coded("unread-kind", [kind], `the effect on ${kind} resources is unknown`);
     const sentences = hasFailed
-      ? causedBy(when(differences.length > 0, `the effect on ${kind} resources is unknown`), () => differences)
+      ? causedBy(when(differences.length > 0, unread), () => differences)
       : isFilterKind(kind)
         ? filterSentences(change, kind)
         : pairsOf(change, kind).flatMap((pair) => objectSentences(change, kind, pair));
@@ -110,17 +104,13 @@ function subnetSentences(change: ConfigChange): Sentence[] {
   if (lost.size === 0) return [];
   return pairsOf(change, "Interface").flatMap(({ before, differences }) => {
     const users = before && lost.get(before);
-    return users === undefined ? [] : causedBy([`no connected subnet remains for ${usersText(users)}`], differences);
+    return users === undefined ? [] : causedBy([lostSubnetEffect(users)], differences);
   });
 }
 
 function objectSentences(change: ConfigChange, kind: KindName, pair: Pair<SpecOf<KindName>>): Sentence[] {
   const { label, object, before, after, differences } = pair;
-  if (before === undefined)
-    return causedBy(
-      kind === "BGPPeer" ? newPeerEffects(change, label, object as DeviceObject<SpecOf<"BGPPeer">>) : [],
-      () => [],
-    );
+  if (before === undefined) return [];
   if (kind === "BGPPeer" && isDynamicPeer(change, pair)) return [];
   if (after === undefined && kind === "Interface" && losesOnlyDescriptions(change, before)) return [];
   if (after === undefined) return removalSentences(kind, pair);
@@ -128,22 +118,17 @@ function objectSentences(change: ConfigChange, kind: KindName, pair: Pair<SpecOf
     const isOwn = (path: InstancePath): boolean => kind !== "VRF" || changesOutsideBridges(change, path);
     const changed = [...before.paths, ...after.paths].filter((path) => change.changesAt(path) && isOwn(path));
     const isChanged = changed.length > 0 || before.spec !== after.spec;
-    const risk =
-      before.spec && "net" in before.spec && !after.spec
-        ? `, and may lose its adjacencies on ${listed(activeInterfaces(before.spec))}`
-        : "";
-    const statement: Statement = { message: `${label} changes${risk}`, fact: { code: "changed", subject: label } };
+    const atRisk = before.spec && "net" in before.spec && !after.spec ? activeInterfaces(before.spec) : undefined;
+    const risk = atRisk === undefined ? "" : `, and may lose its adjacencies on ${listed(atRisk)}`;
+    const text = coded("changed", [label, atRisk ?? []], `${label} changes${risk}`);
+    const statement: Statement = { ...text, fact: { code: "changed", subject: label } };
     return causedBy(when(isChanged, statement), () => (changed.length > 0 ? changed : differences()));
   }
   const vlanPaths = (before.vlanPaths ?? []).filter((path) => change.changesAt(path));
   return [
-    ...causedBy(when(vlanPaths.length > 0, `the VLANs of ${object.name} change`), () => vlanPaths),
+    ...causedBy(when(vlanPaths.length > 0, changedVlans(object.name)), () => vlanPaths),
     ...causedBy(before === after ? [] : specEffects(kind, label, before.spec, after.spec), differences),
-    ...causedBy(foreignRouteEffects(change, label, before, after), differences),
-    ...causedBy(filterEffects(change, label, before, after), () => [
-      ...changedFilterPaths(change, after),
-      ...(JSON.stringify(before.filters) === JSON.stringify(after.filters) ? [] : differences()),
-    ]),
+    ...causedBy(foreignRouteEffects(label, before, after), differences),
   ];
 }
 
@@ -169,21 +154,22 @@ function unknownFields({ unreadFields = {} }: DeviceObject): string {
     .join();
 }
 
+/** What a filter permits, and where an access list is attached, is left to the comparison in `services/filters/`. */
 function filterSentences(change: ConfigChange, kind: FilterKind): Sentence[] {
   const pairs: readonly Pair[] = pairsOf(change, kind);
-  const objects = pairs.flatMap(({ before, after }) => [before ?? [], after ?? []].flat());
-  const [oldUses, newUses] = SIDES.map((side) => filterUses(change.trees[side], kind, objects));
+  const uses = filterUses(change, kind);
   // Peers and policies report a detachment themselves.
   const [known, stillKnown] = [specUsers(change.side("before"), kind), specUsers(change.side("after"), kind)];
   const isMet = metByReferrers(change, kind);
   const endsWithPeer = inRemovedPeer(change, kind);
-  return pairs.flatMap(({ label, object, before, after, differences }) => {
+  return pairs.flatMap(({ label, object, before, after }) => {
     const name = filterName(object);
-    const [old = [], now = []] = [oldUses?.get(name), newUses?.get(name)];
+    const old = uses.before.get(name) ?? [];
+    const now = uses.after.get(name) ?? [];
     const acls = kind === "ACL" ? ([before, after] as (DeviceObject<AclSpec> | undefined)[]) : [];
     const [oldAcl, acl] = acls.map((each) => each?.spec);
     const isRead = [before, after].every((each) => each === undefined || each.spec !== undefined);
-    const attachments = isRead ? attachmentEffects(label, acls[0], acls[1]) : [];
+    const isMoved = isRead && placesOf(oldAcl).symmetricDifference(placesOf(acl)).size > 0;
     const wasUsed = old.length > 0 || known.has(name) || (oldAcl?.attach ?? []).length > 0;
     const isUsed = now.length > 0 || stillKnown.has(name) || (acl?.attach ?? []).length > 0;
     // A control plane filter is in effect without being named.
@@ -191,50 +177,24 @@ function filterSentences(change: ConfigChange, kind: FilterKind): Sentence[] {
     const changed = [before, after]
       .flatMap((each) => (each !== undefined && ((wasUsed && isUsed) || mayBeUsed) ? definitionOf(kind, each) : []))
       .filter((path) => change.changesAt(path));
-    const outcome =
-      after === undefined
-        ? "is removed"
-        : permitsAll(acl) && !permitsAll(oldAcl)
-          ? "now permits all traffic"
-          : "changes";
     // A use that no spec shows. Any new use of an ACL may drop traffic.
     const otherUses = [...old, ...(kind === "ACL" ? now : [])].filter(
       (path) => change.changesAt(path) && !(known.has(name) && isMet(path)) && !(isUsed && endsWithPeer(path)),
     );
-    const inUse = `${label}, which ${mayBeUsed ? "may be" : "is"} in use, ${outcome}`;
-    const unused = after === undefined ? removal(label) : `${label} is no longer in use`;
+    const inUse = `${label}, which ${mayBeUsed ? "may be" : "is"} in use, ${after === undefined ? "is removed" : "changes"}`;
+    const mayBeInUse = coded("changed-maybe-in-use", [label, after === undefined], inUse);
+    const removedInUse = { ...removal(label), ...coded("removed-in-use", [label], inUse) };
+    const unused = after === undefined ? removal(label) : coded("unused", [label], `${label} is no longer in use`);
+    const otherUse = coded("changed-use", [label], `the use of ${label} changes`);
     return [
-      // An attachment can move without a change to its own node, when the entry around it names another interface.
-      ...attachments.map(({ message, paths }) => ({
-        ...refiltered(message),
-        paths: paths.some((path) => change.changesAt(path)) ? paths : differences(),
-      })),
       ...causedBy(
-        when(changed.length > 0, after === undefined && !mayBeUsed ? removal(label, inUse) : refiltered(inUse)),
+        when(changed.length > 0 && (mayBeUsed || after === undefined), mayBeUsed ? mayBeInUse : removedInUse),
         () => changed,
       ),
       ...missingActionEffects(change, kind, { before, after, isInUse: changed.length > 0 }),
-      ...causedBy(
-        when(otherUses.length > 0 && attachments.length === 0, isUsed ? `the use of ${label} changes` : unused),
-        () => otherUses,
-      ),
+      ...causedBy(when(otherUses.length > 0 && !isMoved, isUsed ? otherUse : unused), () => otherUses),
     ];
   });
-}
-
-/** By `filterName`. */
-function filterUses(tree: DataTree, kind: FilterKind, filters: readonly DeviceObject[]): Map<string, InstancePath[]> {
-  const sought = Array.from(grouped(filters, filterName), ([name, all]) => ({
-    kind,
-    name,
-    definition: all.flatMap((each) => definitionOf(kind, each)),
-  }));
-  return new Map(
-    Array.from(findMentions(tree, sought), ([{ name }, mentions]) => [
-      name,
-      mentions.filter(({ strength }) => strength === "use").map(({ path }) => path),
-    ]),
-  );
 }
 
 /** Is the path at or below a change that the reading of peers or policies met? */
@@ -254,14 +214,13 @@ function inRemovedPeer(change: ConfigChange, kind: FilterKind): (path: InstanceP
   return (path) => isWithin(formatInstancePath(path), entries);
 }
 
-function permitsAll(acl: AclSpec | undefined): boolean {
-  const decisive = acl?.entries.find((entry) => entry.action === "deny" || matchesAll(entry));
-  return (decisive?.action ?? acl?.otherwise) === "permit";
+function placesOf(acl: AclSpec | undefined): ReadonlySet<string> {
+  return new Set(acl?.attach?.map((each) => `${each.interface} ${each.direction}`));
 }
 
-function causedBy(messages: readonly (string | Statement)[], pathsOf: () => readonly InstancePath[]): Sentence[] {
-  const paths = messages.length === 0 ? [] : pathsOf();
-  return messages.map((message) => ({ ...asStatement(message), paths }));
+function causedBy(statements: readonly Statement[], pathsOf: () => readonly InstancePath[]): Sentence[] {
+  const paths = statements.length === 0 ? [] : pathsOf();
+  return statements.map((statement) => ({ ...statement, paths }));
 }
 
 function pairsOf<Kind extends KindName>(change: ConfigChange, kind: Kind): Pair<SpecOf<Kind>>[] {

@@ -1,4 +1,5 @@
 /** The next hops and BGP peers that a change leaves without a connected subnet. They name no interface, so no reference breaks. */
+import { type CodedText, coded } from "../../model/coded-text.ts";
 import { appendTo } from "../../model/grouped.ts";
 import { addressBits } from "../../model/values/address-bits.ts";
 import { ipAddress, splitPrefix } from "../kinds/fields.ts";
@@ -38,6 +39,11 @@ export function lostSubnets(change: ConfigChange): LostSubnets {
     if (port !== undefined && remainingPort(user) === undefined) appendTo(byPort, port, user);
   }
   return byPort;
+}
+
+export function lostSubnetEffect(users: readonly SubnetUser[]): CodedText {
+  const labels = users.map(({ label }) => label);
+  return coded("lost-subnet", [labels], `no connected subnet remains for ${usersText(users)}`);
 }
 
 export function usersText(users: readonly SubnetUser[]): string {

@@ -1,8 +1,8 @@
-/** The user, ACLs and static routes that Tenure's session depends on, on any model family. */
+/** The user, ACLs, static routes and routing sessions that Tenure's session depends on, on any model family. */
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import { ipVersionOf, splitPrefix } from "../kinds/fields.ts";
 import type { InterfaceSpec } from "../kinds/interface.ts";
-import { prefixContains } from "../../model/values/address-bits.ts";
+import { isLoopbackAddress, prefixContains } from "../../model/values/address-bits.ts";
 import { plainAddress } from "../kinds/notation.ts";
 import type { RouteSpec } from "../kinds/routing.ts";
 import { isFromTemplate } from "../mapping/unread-fields.ts";
@@ -15,6 +15,8 @@ export interface Session {
   /** The worker's end. */
   readonly localAddress?: string | undefined;
   readonly user: string;
+  /** Routing sessions count only without a rollback timer. */
+  readonly lacksTimer?: boolean | undefined;
   /** Already known as management access. They identify an interface whose address is not configured. */
   readonly paths: readonly InstancePath[];
   /** With it, the paths that no operation touches may be left out. */
@@ -24,7 +26,40 @@ export interface Session {
 type Port = DeviceObject<InterfaceSpec>;
 
 export function managementObjects(change: ConfigChange, session: Session): readonly InstancePath[] {
-  return [...objectPaths(change, session), ...userSources(change, session)];
+  return [...objectPaths(change, session), ...userSources(change, session), ...routingPaths(change, session)];
+}
+
+const ROUTING_KINDS = ["OSPF", "ISIS", "BGPGroup", "BGPPeer", "BGPDynamicPeer"] as const;
+
+/** The changed routing sessions that may supply the route back. The configuration does not show which one does. */
+function routingPaths(change: ConfigChange, session: Session): readonly InstancePath[] {
+  const { lacksTimer, address, localAddress } = session;
+  if (lacksTimer !== true || isLoopbackAddress(address)) return [];
+  const changed = ROUTING_KINDS.flatMap((kind): DeviceObject[] => [...change.of(kind).before.values()]).filter(
+    ({ paths }) => paths.some((path) => change.changesAt(path)),
+  );
+  if (changed.length === 0) return [];
+  const ports = managementPorts(change, "before", session);
+  const isAttached = (subnet: string): boolean =>
+    localAddress !== undefined && prefixContains(subnet, hostOf(localAddress));
+  if (ports.flatMap(subnetsOf).some(isAttached)) return [];
+  const vrfs = new Set(ports.map(({ spec }) => spec?.vrf));
+  const isStatic = [...change.of("StaticRoute").before.values()].some(
+    ({ name, vrf }) => vrfs.has(vrf) && leadsTo(name, session),
+  );
+  return isStatic ? [] : changed.filter(({ vrf }) => ports.length === 0 || vrfs.has(vrf)).flatMap(({ paths }) => paths);
+}
+
+function leadsTo(prefix: string, { address, localAddress }: Session): boolean {
+  if (!isPrefixOf(prefix, address)) return false;
+  return (
+    splitPrefix(prefix).length === 0 || (localAddress !== undefined && prefixContains(prefix, hostOf(localAddress)))
+  );
+}
+
+/** Whether a route's name is a prefix with the IP version of the address. */
+function isPrefixOf(name: string, address: string | undefined): boolean {
+  return /^[\d.:a-f]+\/\d+$/iu.test(name) && (address === undefined || ipVersionOf(address) === ipVersionOf(name));
 }
 
 /** The changes elsewhere that take the user away, as deleting the Junos `apply-groups` of its group does. */
@@ -100,9 +135,7 @@ function mayCarry(
   session: Session,
   bound: ReadonlySet<string | undefined>,
 ): boolean {
-  const { address, localAddress } = session;
-  if (!/^[\d.:a-f]+\/\d+$/iu.test(name)) return false;
-  if (address !== undefined && ipVersionOf(address) !== ipVersionOf(name)) return false;
+  if (!isPrefixOf(name, session.address)) return false;
   const isThroughPort = (spec?.nextHops ?? []).some((hop) =>
     ports.some((port) => {
       if (hop.interface !== undefined) return isSameInterface(hop.interface, port.name);
@@ -111,8 +144,7 @@ function mayCarry(
     }),
   );
   const vrfs = ports.flatMap((port) => (port.spec === undefined || inheritsRouting(port) ? [] : [port.spec.vrf]));
-  const covers =
-    splitPrefix(name).length === 0 || (localAddress !== undefined && prefixContains(name, hostOf(localAddress)));
+  const covers = leadsTo(name, session);
   return isThroughPort || (vrfs.includes(vrf) ? covers || vrf !== undefined : covers && vrfs.length === 0);
 }
 

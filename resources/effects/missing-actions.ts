@@ -1,4 +1,5 @@
 /** The entries of an ACL or policy that a change leaves without a final action. They are found in unread filters too. */
+import { type CodedText, coded } from "../../model/coded-text.ts";
 import type { InstancePath } from "../../model/path.ts";
 import type { ConfigNode } from "../mapping/config-node.ts";
 import type { ConfigChange, DeviceObject, KindName } from "./config-change.ts";
@@ -15,13 +16,14 @@ export function missingActionEffects(
   change: ConfigChange,
   kind: KindName,
   { before, after, isInUse }: Filter,
-): { message: string; paths: readonly InstancePath[] }[] {
+): (CodedText & { paths: readonly InstancePath[] })[] {
   if (after === undefined) return [];
   const label = labelOf(kind, after);
   const risk = `matching ${kind === "ACL" ? "packets" : "routes"} may be accepted`;
   return withoutAction(change, kind, before, after).map(({ name, key, text, path }) => {
     const subject = after.entries.some((filter) => filter.text === text) ? label : `${name} ${key} of ${label}`;
-    return { message: `${subject} will have no final action, so ${risk}`, paths: isInUse ? [path] : [] };
+    const message = `${subject} will have no final action, so ${risk}`;
+    return { ...coded("no-final-action", [label, key], message), paths: isInUse ? [path] : [] };
   });
 }
 

@@ -1,4 +1,5 @@
 /** The parts that the sentences of effects share. */
+import { type CodedText, coded } from "../../model/coded-text.ts";
 import type { StatusSubject } from "../status.ts";
 import type { KindName } from "./config-change.ts";
 
@@ -30,7 +31,7 @@ export function labelOf(kind: KindName, { name, vrf }: StatusSubject): string {
 
 export const IP_NAMES = { ipv4: "IPv4", ipv6: "IPv6", evpn: "EVPN", vpnv4: "VPNv4", vpnv6: "VPNv6" } as const;
 
-export function when<Sentence = string>(condition: boolean, sentence: Sentence): Sentence[] {
+export function when<Sentence>(condition: boolean, sentence: Sentence): Sentence[] {
   return condition ? [sentence] : [];
 }
 
@@ -40,16 +41,22 @@ export function missing<Item>(items: readonly Item[] = [], from: readonly Item[]
 }
 
 /** Nothing for a value that was not set before. */
-export function replaced(label: string, what: string, before?: string | number, after?: string | number): string[] {
+export function replaced(label: string, what: string, before?: string | number, after?: string | number): CodedText[] {
   if (before === undefined || before === after) return [];
   return after === undefined
-    ? [`${label} loses ${what} ${String(before)}`]
-    : [`${label} changes its ${what} from ${String(before)} to ${String(after)}`];
+    ? [coded("lost-setting", [label, what, before], `${label} loses ${what} ${String(before)}`)]
+    : [
+        coded(
+          "changed-setting",
+          [label, what, before, after],
+          `${label} changes its ${what} from ${String(before)} to ${String(after)}`,
+        ),
+      ];
 }
 
-export function shutdown(label: string, before?: boolean, after?: boolean): string[] {
+export function shutdown(label: string, before?: boolean, after?: boolean): CodedText[] {
   return [
-    ...when(before !== false && after === false, `${label} is shut down`),
-    ...when(before === false && after === true, `${label} is no longer shut down`),
+    ...when(before !== false && after === false, coded("shut-down", [label], `${label} is shut down`)),
+    ...when(before === false && after === true, coded("enabled", [label], `${label} is no longer shut down`)),
   ];
 }

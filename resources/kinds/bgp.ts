@@ -52,9 +52,9 @@ export const SESSION_FIELDS = {
     .optional()
     .describe("List of ipv4, ipv6, evpn, vpnv4, vpnv6. Default: the group's, else that of the address."),
   importPolicy: policies.describe(
-    "An existing policy or route map, or a list as the whole chain. Default: accept all routes.",
+    "An existing policy or route map, or a list as the whole chain. A new external peer needs one, or allRoutes.",
   ),
-  exportPolicy: policies.describe("Likewise. Default: advertise BGP and redistributed routes."),
+  exportPolicy: policies.describe("Likewise. Without one, BGP and redistributed routes are advertised."),
 };
 
 const peer = z.strictObject({
@@ -167,6 +167,13 @@ export interface PeerSession {
   /** The protocols whose routes the export policies may advertise although BGP does not redistribute them. */
   readonly foreignProtocols?: readonly string[];
 }
+
+export function isExternalPeer({ spec, session }: { readonly spec: unknown; readonly session?: PeerSession }): boolean {
+  return session?.isExternal ?? (spec as PeerDocument).peerAs !== session?.localAs;
+}
+
+/** The kinds that create sessions. */
+export const PEER_KINDS: ReadonlySet<string> = new Set(["BGPPeer", "BGPDynamicPeer"]);
 
 export interface PeerPolicy {
   readonly direction: Direction;

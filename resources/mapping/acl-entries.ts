@@ -139,7 +139,8 @@ export function readAcl(
     ...stored.map(({ problem }) => problem),
     stored.length === 0 && "it has no entries",
   );
-  return checked(aclKind, spec, [acl, ...attached.map(({ node }) => node)], reason);
+  const read = checked(aclKind, spec, [acl, ...attached.map(({ node }) => node)], reason);
+  return "spec" in read && last === undefined ? { ...read, endsImplicitly: true } : read;
 }
 
 /** Names count as sequence numbers if they all ascend. */

@@ -7,7 +7,7 @@ export interface ObjectName<Kind extends string = string> extends StatusSubject 
   readonly kind: Kind;
 }
 
-/** Not listed: peers, routes and users, which any removal deletes whole, and settings of the device such as NTP. */
+/** Not listed: peers, routes and users, which are deleted whole with their entries, and device settings such as NTP. */
 const LOGICAL_KINDS: ReadonlySet<string> = new Set<KindName>([
   "VRF",
   "EVPNInstance",

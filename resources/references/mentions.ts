@@ -16,7 +16,8 @@ const REFERRERS: Readonly<Record<NamedKind, RegExp>> = {
   PrefixList: /prefix-(?:list|set)|route-filter/u,
   CommunityList: /communit|comm-list/u,
   ASPathList: /as-path(?!.*(?:prepend|expand|length))|filter-list/u,
-  RoutingPolicy: /^(?!.*(?:prefix-(?:list|set)|route-filter)).*(?:polic|route-?map|import|export)/u,
+  RoutingPolicy:
+    /^(?!.*(?:prefix-(?:list|set)|route-filter)).*(?:polic|route-?map|(?:suppress|advertise|exist|attribute|inject|leak|table)-map|import|export)/u,
 };
 /** Other nodes may spell these differently, so a search for their names does not find every use. */
 export const SPELLED_FREELY: ReadonlySet<NamedKind> = new Set(["VLAN", "Interface", "address"]);

@@ -2,7 +2,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { type ApiRequest, type Transport, apiClient, apiRequest } from "../../contract/api/client.ts";
 import { BUILD_HEADER, EPOCH_HEADER, NO_EPOCH } from "../../contract/api/protocol.ts";
-import type { DeviceLock } from "../../contract/activities/transaction.ts";
+import type { DeviceLock, SaveQuestion } from "../../contract/activities/transaction.ts";
 import type { Endpoint } from "../../contract/api/routes.ts";
 import type { WorkerReport } from "../../contract/api/workers/requests.ts";
 import type { Assignment } from "../../contract/api/workers/views.ts";
@@ -32,6 +32,8 @@ export interface ServerClient {
   claim(device: Omit<Claim, "claim">): Promise<JobAnswer & Pick<Claim, "claim">>;
   /** May this write be sent now? If so, it is journalled. */
   fence(question: FenceQuestion): Promise<JobAnswer>;
+  /** Why the device must not be saved with this running configuration. Undefined if it may be. */
+  saveRefusal(question: SaveQuestion): Promise<string | undefined>;
   /** Journals that the holder of the lock is about to save outside a transaction. */
   announceSave(lock: DeviceLock): Promise<void>;
   holdsLock(lock: DeviceLock): Promise<boolean>;
@@ -147,6 +149,7 @@ export function serverClient(
     reportSubscriptions: (body) => call("POST /internal/v1/subscriptions", { body }),
     deviceReference: (device) => call("GET /internal/v1/subscriptions/:device", { params: { device } }),
     claim: (body) => call("POST /internal/v1/claims", { body }),
+    saveRefusal: async (body) => (await call("POST /internal/v1/save-checks", { body })).refusal,
     announceSave: async (body) => {
       await text("POST /internal/v1/save-intents", { body });
     },

@@ -4,7 +4,7 @@
  * the text. The ciphertext beside it is decrypted only to write to a device.
  */
 import { createCipheriv, createDecipheriv, createHmac, hkdfSync, randomBytes } from "node:crypto";
-import { type KeyRing, SecretError, keyIdOf, makeKey, readKeyRing } from "./secret-keys.ts";
+import { type KeyRing, NO_KEY, SecretError, keyIdOf, makeKey, readKeyRing } from "./secret-keys.ts";
 
 export { SecretError };
 
@@ -74,16 +74,16 @@ const TAG_BYTES = 16;
 /** The place of a submitted change. No device has this id, so its ciphertext never opens as the value of a leaf. */
 export const REQUEST_PLACE = { device: "", path: "/" } as const;
 
-/** Opens the key ring, making the first key if it is empty. Several processes may do so at once. */
+/** Opens the key ring, making the first key if it is empty and none is awaited. Several processes may do so at once. */
 export async function openSecretBox(folder: string): Promise<SecretBox> {
   const found = await readKeyRing(folder);
-  if (found.keys.length > 0) return secretBoxOf(found);
+  if (found.keys.length > 0 || found.standIn !== undefined) return secretBoxOf(found);
   await makeKey(folder);
   return { ...secretBoxOf(await readKeyRing(folder)), key: "made" };
 }
 
 export function secretBoxOf(ring: KeyRing): SecretBox {
-  const keys = ring.keys.map(keyOf);
+  const keys = ring.standIn === undefined ? ring.keys.map(keyOf) : [{ ...keyOf(ring.standIn), id: NO_KEY }];
   const current = keys.at(-1);
   if (current === undefined) throw new SecretError("key-file", `cannot create a secrets key in ${ring.source}`);
   const keyFor = (sealed: Fingerprint, ciphertext: Uint8Array): Key => {

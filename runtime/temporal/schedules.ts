@@ -17,6 +17,9 @@ export interface IntervalSchedule {
   readonly jitterMs?: number;
 }
 
+/** A paused server skips the rounds of schedules that exist already, so they run once it is resumed. */
+export const afterPause = (wasPaused: boolean): "restart" | "update" => (wasPaused ? "restart" : "update");
+
 export class Schedules {
   readonly #settings: TemporalSettings;
   readonly #scope: string;

@@ -2,6 +2,7 @@
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { type ClientConnectConfig, loadClientConfigProfile, toClientOptions } from "@temporalio/envconfig";
+import type { PayloadKey } from "../../contract/temporal/payload-key.ts";
 import type { Environment } from "../environment.ts";
 import { errorMessage } from "../error-message.ts";
 import { TemporalServerError } from "./temporal-server-error.ts";
@@ -14,6 +15,8 @@ export interface TemporalSettings {
   readonly security?: Omit<ClientConnectConfig["connectionOptions"], "address">;
   /** False or absent: a development server that belongs to one data directory. */
   readonly shared?: boolean;
+  /** Absent until the server has opened its store, and for a client that sends no payloads. */
+  readonly payloadKey?: PayloadKey;
 }
 
 interface ConfiguredTemporal {

@@ -1,8 +1,9 @@
-/** The real Temporal behind `TemporalPort`. `@temporalio/client` is loaded at the first connection, not before. */
-import type { Client, WorkflowHandle } from "@temporalio/client";
+/** The real Temporal behind `TemporalPort`. */
+import { Client, Connection, type WorkflowHandle } from "@temporalio/client";
 import type { RetriedStep } from "../../contract/api/common.ts";
 import { type FailureDetails, FailureType } from "../../contract/failure.ts";
 import type { MessageAnswer } from "../../contract/messages.ts";
+import type { PayloadKey } from "../../contract/temporal/payload-key.ts";
 import { TaskQueue } from "../../contract/temporal/task-queue.ts";
 import { scoped, unscoped } from "../../contract/temporal/temporal-scope.ts";
 import {
@@ -15,11 +16,15 @@ import {
   TemporalUnavailableError,
   type UpdateAnswer,
 } from "./temporal-port.ts";
+import { approvalSignal } from "./payloads/approval-proof.ts";
+import { UPDATE_OUTLIVED_WORKFLOW, encryptCalls } from "./payloads/client-calls.ts";
+import { PayloadCodec } from "./payloads/payload-codec.ts";
 import { hasPollers, unservedSteps } from "./pollers.ts";
 import type { TemporalSettings } from "./settings.ts";
 import { Liveness, PING_MS } from "./liveness.ts";
 
 export interface TemporalClientOptions extends TemporalSettings {
+  readonly payloadKey: PayloadKey;
   /** See contract/temporal/temporal-scope.ts. Default: none. */
   readonly scope?: string;
   /** Modules with our payload and failure converters; the same ones as the workers'. */
@@ -40,7 +45,6 @@ const STARTED = 2;
 /** Connects and checks that Temporal replies. Throws `TemporalUnavailableError`. */
 export async function connectTemporal(options: TemporalClientOptions): Promise<TemporalPort> {
   const { address, namespace = "default", scope = "" } = options;
-  const { Client, Connection } = await import("@temporalio/client");
   const connection = await Connection.connect({
     address,
     ...options.security,
@@ -50,6 +54,8 @@ export async function connectTemporal(options: TemporalClientOptions): Promise<T
   }).catch((error: unknown) => {
     throw new TemporalUnavailableError(address, error);
   });
+  const codec = new PayloadCodec(options.payloadKey);
+  encryptCalls(connection.workflowService, codec);
   const { payloadConverterPath, failureConverterPath } = options;
   const client = new Client({
     connection,
@@ -92,6 +98,7 @@ export async function connectTemporal(options: TemporalClientOptions): Promise<T
       await write(() => handle(id).terminate(reason).catch(ignoreClosed));
     },
     update: (request) => write(() => update(handle(request.id), request), options.updateTimeoutMs),
+    approvalSignal: (id, approval) => approvalSignal(codec, scoped(scope, id), approval),
     query: ({ id, name }) => within(QUERY_TIMEOUT_MS, () => handle(id).query(name)).catch(() => undefined),
     retrying: (id) => within(QUERY_TIMEOUT_MS, () => retriedSteps(client, scoped(scope, id))).catch(() => []),
     hasWorkers: (queue) => read(() => hasPollers(client, scoped(scope, queue))),
@@ -101,7 +108,7 @@ export async function connectTemporal(options: TemporalClientOptions): Promise<T
 
 const PLANNING = ' AND WorkflowType IN ("changeService", "planAndApply", "previewProcedure")';
 
-function runningQuery(scope: string): string {
+export function runningQuery(scope: string): string {
   return `TaskQueue = "${scoped(scope, TaskQueue.workflows)}" AND ExecutionStatus = "Running"`;
 }
 
@@ -112,7 +119,7 @@ async function running(client: Client, scope: string, filter = ""): Promise<read
   return ids;
 }
 
-function ignoreClosed(error: unknown): undefined {
+export function ignoreClosed(error: unknown): undefined {
   if (!isNamed(error, "WorkflowNotFoundError")) throw error;
 }
 
@@ -205,7 +212,7 @@ async function update(
 /** What our validator says stands in the details; the server's own word for a workflow that ended meanwhile in the type. */
 function rejection(cause: unknown): UpdateAnswer {
   const failure = failureOf(cause);
-  if (failure.code === "AcceptedUpdateCompletedWorkflow") return { kind: "closed" };
+  if (failure.code === UPDATE_OUTLIVED_WORKFLOW) return { kind: "closed" };
   const [detail] = detailsOf(innermost(cause));
   const code = isRecord(detail) && typeof detail["code"] === "string" ? detail["code"] : failure.code;
   return { kind: "rejected", code, message: failure.message };

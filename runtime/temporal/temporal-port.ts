@@ -1,7 +1,7 @@
 /** The Temporal operations that the server uses, as an interface that tests can replace. Only an outage throws. */
 import type { RetriedStep } from "../../contract/api/common.ts";
 import type { FailureDetails } from "../../contract/failure.ts";
-import type { MessageAnswer } from "../../contract/messages.ts";
+import type { ApprovalSignal, ApproveArgs, MessageAnswer } from "../../contract/messages.ts";
 import type { ChangeServiceInput, PlanAndApplyInput } from "../../contract/workflows.ts";
 import type { CheckDriftInput, ImportDevicesInput } from "../../contract/workflows/observation.ts";
 import type { DiscoverDevicesInput } from "../../contract/workflows/discovery.ts";
@@ -106,6 +106,8 @@ export interface TemporalPort {
   /** Asks the workflow to end. Does nothing if it is closed or unknown. */
   cancel(id: string): Promise<void>;
   update(request: UpdateRequest): Promise<UpdateAnswer>;
+  /** The input with which any Temporal client can give this approval to the workflow, once and soon. */
+  approvalSignal(id: string, approval: ApproveArgs): ApprovalSignal;
   /** Undefined if no worker replies at once: progress is not worth waiting for. */
   query(request: { readonly id: string; readonly name: string }): Promise<unknown>;
   /** The failing steps of this workflow and of those that it waits for. Empty if Temporal does not report them. */

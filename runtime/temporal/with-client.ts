@@ -1,5 +1,7 @@
 import { Client, Connection, isGrpcServiceError } from "@temporalio/client";
 import { errorMessage } from "../error-message.ts";
+import { encryptCalls } from "./payloads/client-calls.ts";
+import { PayloadCodec } from "./payloads/payload-codec.ts";
 import type { TemporalSettings } from "./settings.ts";
 import { TemporalServerError } from "./temporal-server-error.ts";
 
@@ -9,9 +11,10 @@ export async function withClient<T>(
   work: (client: Client) => Promise<T>,
   timeoutMs = 30_000,
 ): Promise<T> {
-  const { address, namespace = "default", security } = settings;
+  const { address, namespace = "default", security, payloadKey } = settings;
   // Lazy and without retries: a failed call names its cause, while `connect` reports only a time-out.
   const connection = Connection.lazy({ address, ...security, interceptors: [] });
+  if (payloadKey !== undefined) encryptCalls(connection.workflowService, new PayloadCodec(payloadKey));
   try {
     return await connection.withDeadline(Date.now() + timeoutMs, () => work(new Client({ connection, namespace })));
   } catch (cause) {

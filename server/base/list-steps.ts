@@ -10,7 +10,7 @@ export function listSteps(store: ListStore): ListActivities {
     appendPage: ({ list, items }) => appendToList(store, list, items),
 
     async groupPlanned({ planned, paths }) {
-      const { sections, unreachable, accepted, routes, emptyPath } = groupPlanned(
+      const { sections, unreachable, accepted, routes, links, emptyPath } = groupPlanned(
         await loadList(store, planned),
         paths,
       );
@@ -19,6 +19,7 @@ export function listSteps(store: ListStore): ListActivities {
         unreachable: await storeList(store, headOf(unreachable)),
         accepted: await storeList(store, headOf(accepted)),
         ...(routes && { routes: await storeList(store, headOf(routes)) }),
+        ...(links && { links: await storeList(store, headOf(links)) }),
         emptyPath,
       };
     },

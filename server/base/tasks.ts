@@ -15,7 +15,7 @@ const TASKS = {
   "close-transactions": { job: "close a finished transaction", everyMs: 2000, retryMs: [1000, 1000] },
   "data-loss": { job: "check for lost data", everyMs: 2000, retryMs: [2000, 10_000] },
   credentials: { job: "save the state of credentials", retryMs: [2000, 60_000] },
-  "read-times": { job: "save the times of device reads", everyMs: 120_000, retryMs: [60_000, 120_000] },
+  "request-results": { job: "audit the result of a request", everyMs: 2000, restFactor: 20, retryMs: [2000, 60_000] },
   "last-reads": { job: "save the last reads of running history", everyMs: 30_000, retryMs: [30_000, 120_000] },
   "expire-versions": { job: "delete expired running versions", everyMs: 3_600_000, retryMs: [60_000, 3_600_000] },
   "waiting-resources": { job: "plan waiting resources", everyMs: 2000, retryMs: [2000, 60_000] },
@@ -33,6 +33,12 @@ const TASKS = {
   "drift-checks": { job: "start drift checks", everyMs: 1000, retryMs: [2000, 10_000] },
   origins: { job: "compare origins with their commits", everyMs: 1000, restFactor: 20, retryMs: [2000, 60_000] },
   dialects: { job: "move a device to the patterns of its profile", everyMs: 2000, retryMs: [2000, 300_000] },
+  "clear-secrets": {
+    job: "encrypt secrets that are stored in clear text",
+    everyMs: 2000,
+    restFactor: 20,
+    retryMs: [2000, 300_000],
+  },
   clock: { job: "save the reading of the clock", everyMs: 3_600_000, retryMs: [60_000, 3_600_000] },
   // One for each webhook, repository, and source with a webhook.
   webhook: { job: "deliver a webhook event", everyMs: 500, retryMs: [1000, 300_000] },
@@ -52,15 +58,25 @@ const CHANGING: ReadonlySet<keyof typeof TASKS> = new Set([
   "ci-reports",
   "source-sync",
 ]);
+/** With those, the tasks that reach other systems or schedule that, which a paused server must not. */
+const OUTGOING: ReadonlySet<keyof typeof TASKS> = new Set([
+  ...CHANGING,
+  "webhook",
+  "branches",
+  "upkeep-schedules",
+  "source-schedules",
+]);
 const HOLD_POLL_MS = 250;
 
 export class Tasks {
   readonly #logger: Logger;
   readonly #runs: Counter;
   readonly #mayChange: () => boolean;
+  readonly #isPaused: () => boolean;
 
-  constructor(logger: Logger, metrics: Registry = new Registry(), mayChange = () => true) {
+  constructor(logger: Logger, metrics: Registry = new Registry(), mayChange = () => true, isPaused = () => false) {
     this.#mayChange = mayChange;
+    this.#isPaused = isPaused;
     this.#logger = logger;
     this.#runs = new Counter({
       name: "tenure_task_runs_total",
@@ -73,8 +89,10 @@ export class Tasks {
   /** The caller stops it. `subject` tells tasks of one name apart in the log. */
   start(task: keyof typeof TASKS, work: TaskWork, subject?: string): BackgroundTask {
     this.#runs.inc({ task, outcome: "failed" }, 0);
+    const isHeld = (): boolean =>
+      (CHANGING.has(task) && !this.#mayChange()) || (OUTGOING.has(task) && this.#isPaused());
     const whenAllowed: TaskWork = async (run) => {
-      while (CHANGING.has(task) && !this.#mayChange()) await pause(HOLD_POLL_MS, undefined, { signal: run.signal });
+      while (isHeld()) await pause(HOLD_POLL_MS, undefined, { signal: run.signal });
       await work(run);
     };
     return new BackgroundTask(TASKS[task], whenAllowed, {

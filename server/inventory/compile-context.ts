@@ -22,7 +22,7 @@ import type { Notice } from "../base/stored/notices.ts";
 
 export interface CompileContext extends CacheContext {
   readonly schemaOf: (moduleSet: string) => Promise<Schema>;
-  readonly isSecret: (device: DeviceRecord, node: DataSchemaNode) => boolean;
+  readonly isSecret: (device: DeviceRecord, node: DataSchemaNode, text?: string) => boolean;
   readonly quirksOf?: (device: DeviceRecord) => DeviceQuirks;
   readonly profileOf?: (device: DeviceRecord) => DeviceProfile;
   readonly access?: AccessControl | undefined;

@@ -1,5 +1,4 @@
 import { DEFAULT_MAX_DEVICES } from "../../contract/workflows.ts";
-import { DEFAULT_TIMING, type TransactionTiming } from "../../contract/workflows/transaction.ts";
 import type { TemporalPort } from "../../runtime/temporal/temporal-port.ts";
 import { type ServerContext, type ServerOptions, serverContext } from "./server-context.ts";
 import { type Repository, openRepositories } from "../base/forges/repositories.ts";
@@ -12,7 +11,6 @@ import type { Tasks } from "../base/tasks.ts";
 export interface RequestContext extends ServerContext {
   readonly temporal: TemporalPort;
   readonly tasks: Tasks;
-  readonly timing: TransactionTiming;
   /** The most devices of one all-or-nothing transaction. */
   readonly transactionLimit: number;
   /** The document of the device profiles that were given as files. Only a device contact needs it. */
@@ -38,7 +36,6 @@ export function requestContext(server: ServerOptions, options: RequestOptions): 
   let profiles: string | undefined;
   // A spread would freeze `approvalPolicy`.
   return Object.assign(serverContext(server), {
-    timing: DEFAULT_TIMING,
     transactionLimit: DEFAULT_MAX_DEVICES,
     scope: "",
     ...options,

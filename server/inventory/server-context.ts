@@ -1,6 +1,7 @@
 /** What the server's steps share: the store, the policies and the caches. */
 import type { DeviceReference } from "../../contract/device-reference.ts";
 import { FailureType } from "../../contract/failure.ts";
+import { DEFAULT_TIMING, type TransactionTiming } from "../../contract/workflows/transaction.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { readMemory } from "./devices/behaviour/stored-behaviour.ts";
 import type { GraphStore } from "../../graph/store.ts";
@@ -66,13 +67,14 @@ export interface ServerContext
     Pick<ServerOptions, "validationPolicy" | "policies" | "publicUrl" | "readApproval"> {
   /** The team's zone, for times that people type and read. */
   readonly timeZone: string;
+  readonly timing: TransactionTiming;
   /** It changes with a reload, and the default when the first user is added. So do not keep a copy. */
   readonly approvalPolicy: ApprovalPolicy;
   readonly useApproval: (settings: ApprovalSettings) => void;
   readonly schemas: SchemaCache;
   readonly currentGoals: CurrentGoals;
   readonly credentials: CredentialGuard;
-  /** By device id, the time of the last successful read. The journal records only a change of result. */
+  /** By device id, the time of the last successful read since the start. The journal records only a change of result. */
   readonly readTimes: Map<string, number>;
   /** By the id of a late device, when a person last asked for an attempt at once. */
   readonly retryTimes: Map<string, number>;
@@ -111,6 +113,7 @@ export function serverContext({
   return {
     logDefect: () => undefined,
     timeZone: DEFAULT_ZONE,
+    timing: DEFAULT_TIMING,
     ...shared,
     get approvalPolicy() {
       return policyOf(settings, access);
@@ -135,7 +138,7 @@ export function serverContext({
     schemaOf: (moduleSet) => schemas.get(moduleSet),
     profileOf: deviceProfile,
     quirksOf: (device) => deviceProfile(device).quirks,
-    isSecret: (device, node) => isSecretLeaf(deviceProfile(device), node),
+    isSecret: (device, node, text) => isSecretLeaf(deviceProfile(device), node, text),
     referenceOf: async (device) => referenceOf(store, device, deviceProfile(device)),
     async device(id) {
       const device = await store.device(id);

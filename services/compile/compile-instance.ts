@@ -7,7 +7,6 @@ import { parseShortPath } from "../../codec/path/short-path.ts";
 import { type Diagnostic, type Result, allOk, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import { type InstancePath, type PathSegment, listPath } from "../../model/path.ts";
 import { canonicalisePath } from "../../model/paths/canonical-path.ts";
-import { isParentSchema } from "../../model/schema.ts";
 import { CompileBudget } from "./compile-budget.ts";
 import { type CompiledRule, compileDefinition } from "./compile-definition.ts";
 import { withPlacement } from "./entry-keys.ts";
@@ -110,7 +109,7 @@ function* ruleClaims(
   const claims = (template: NodePlace, scope: Scope): Result<readonly Yield[]> => {
     const path = filledPath(compiled, listPath(template.path), scope, compilation);
     if (path.kind === "error") return path;
-    return claimYields({ ...template, path: path.value }, yieldContext(rule, template, compilation));
+    return claimYields({ ...template, path: path.value }, yieldContext(rule, compilation));
   };
   let place: Result<NodePlace> | undefined;
   for (const scope of claimScopes(compiled, runner, budget)) {
@@ -144,7 +143,7 @@ function roundYields(
   const path = filledPath(compiled, template.path, scope, compilation);
   if (path.kind === "error") return path;
   const place = { ...template, path: path.value };
-  const context = yieldContext(rule, place, compilation);
+  const context = yieldContext(rule, compilation);
   if (rule.absent) return absentYield(place, context);
   const data = compiled.value?.(scope, budget);
   if (data?.kind === "error") return data;
@@ -159,12 +158,11 @@ function baseOf({ relation, scope, onRemove, position }: Rule, { service }: Comp
   return { service, relation, scope, onRemove, writer: position };
 }
 
-function yieldContext(rule: Rule, { schema }: NodePlace, compilation: Compilation): YieldContext {
+function yieldContext(rule: Rule, compilation: Compilation): YieldContext {
   const { target } = compilation;
   return {
     base: { ...baseOf(rule, compilation), ...(dialectOf(target.schema) && { isLinePath: true }) },
-    // A plan cannot tell which parameters feed a secret inside a subtree, so it could not redact a literal.
-    target: isParentSchema(schema) ? { ...target, acceptsLiteral: () => false } : target,
+    target,
   };
 }
 

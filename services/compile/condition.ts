@@ -4,12 +4,15 @@ import { type DataNode, type ParentNode, hasChildren } from "../../model/tree.ts
 import { type Value, displayValue } from "../../model/value.ts";
 import { type CelProblem, type CelProgram, readCel } from "./cel.ts";
 
+const REDACTED = "(redacted)";
+
 export type StateValue = string | bigint | number | boolean | readonly StateValue[] | StateMap;
 export interface StateMap {
   readonly [name: string]: StateValue;
 }
 
-export type SecretTest = (node: DataSchemaNode) => boolean;
+/** With `text`, also whether that value of the node is a secret. */
+export type SecretTest = (node: DataSchemaNode, text?: string) => boolean;
 
 export function readCondition(condition: string): CelProgram | CelProblem {
   return readCel(condition, { variables: new Set(["value", "before"]), parameters: undefined });
@@ -21,13 +24,18 @@ export function usesBefore(condition: string): boolean {
 
 /** Secrets, lists with a secret key, and anydata, which may hold secrets, are never read. */
 export function isHidden(node: DataSchemaNode, isSecret: SecretTest): boolean {
-  if (node.kind === "list") return node.keys.some(isSecret);
+  if (node.kind === "list") return node.keys.some((key) => isSecret(key));
   return node.kind === "anydata" || node.kind === "anyxml" || isSecret(node);
 }
 
 export function stateValue(node: DataNode, isSecret: SecretTest): StateValue {
   if (hasChildren(node)) return stateMap(node, isSecret);
-  return "value" in node ? scalar(node.value) : "";
+  return "value" in node ? shownScalar(node.schema, node.value, isSecret) : "";
+}
+
+function shownScalar(node: DataSchemaNode, value: Value, isSecret: SecretTest): StateValue {
+  const shown = scalar(value);
+  return typeof shown === "string" && isSecret(node, shown) ? REDACTED : shown;
 }
 
 function stateMap(node: ParentNode, isSecret: SecretTest): StateMap {

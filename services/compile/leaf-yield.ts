@@ -8,7 +8,7 @@ import type { PlainValue } from "../../model/value.ts";
 import { describeType, simpleTypesOf } from "../../model/values/canonical-value.ts";
 import { isComputed, scalarAt } from "./data-template.ts";
 import { atRule, ruleProblem, withInvalidValue } from "./rule-problem.ts";
-import { secretReferenceOf } from "./secret-reference.ts";
+import { secretReferenceOf, takesReference } from "./secret-reference.ts";
 import type { CompileTarget, Yield } from "./yield.ts";
 
 type Leaf = LeafSchema | LeafListSchema;
@@ -34,7 +34,7 @@ export function leafYield(
       ruleProblem("rule-value-missing", `${made.text} needs a value`, made.writer, describeType(schema.type)),
     ]);
   }
-  const reference = secretReferenceOf(data, made.text, target.isSecret(schema));
+  const reference = secretReferenceOf(data, made.text, takesReference(schema, target));
   return reference === undefined
     ? withLiteral(made, schema, data, target)
     : mapOk(reference, (secretRef) => ({ ...made, secretRef }));
@@ -50,7 +50,9 @@ function meansEmpty(schema: LeafSchema, data: PositionedValue | undefined): bool
 }
 
 function withLiteral(made: Yield, schema: Leaf, data: PositionedValue, target: CompileTarget): Result<Yield> {
-  if (target.isSecret(schema) && target.acceptsLiteral?.(schema) !== true) return secretProblem(schema, made.writer);
+  const given = data.kind === "scalar" ? (data.written ?? String(data.value)) : "";
+  if (target.isSecret(schema, given) && target.acceptsLiteral?.(given) !== true)
+    return secretProblem(schema, made.writer);
   return mapOk(typedValue(schema, data, made.text, target), (value) => {
     if (schema.kind === "leaf") return { ...made, value };
     const entry = { kind: "leaf-list-entry", module: schema.module, name: schema.name, value: value.text } as const;
@@ -78,7 +80,7 @@ export function typedValue(
   const text = data.written ?? String(data.value);
   const read = withInvalidValue(readAsTyped(target.schema, leaf, text), text);
   if (read.kind === "ok") return read;
-  return target.isSecret(leaf)
+  return target.isSecret(leaf, text)
     ? invalid("invalid secret")
     : atRule("rule-value", subject, data.position, read.diagnostics);
 }
@@ -90,6 +92,12 @@ export function readAsTyped(schema: Schema, leaf: Leaf, text: string): Result<Pl
   if (typed.kind === "ok" || usualSpelling(text) === text) return typed;
   const meant = read(leaf, usualSpelling(text));
   return meant.kind === "ok" && meant.value.type === "string" ? typed : meant;
+}
+
+/** A key cannot be encrypted. Stored services keep those that became secrets by the guess. */
+export function isRefusedKey(key: LeafSchema, text: string | undefined, target: CompileTarget): boolean {
+  if (!target.isSecret(key, text)) return false;
+  return target.isGuessed?.(key) !== true || target.acceptsLiteral?.(text ?? "") !== true;
 }
 
 export function secretProblem(schema: Leaf, position: SourcePosition): Result<never> {

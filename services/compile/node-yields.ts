@@ -13,7 +13,7 @@ import {
 } from "../../model/schema.ts";
 import { isUserOrdered } from "../../model/tree.ts";
 import { entrySegment, isKeyMember } from "./entry-keys.ts";
-import { leafYield, secretProblem } from "./leaf-yield.ts";
+import { isRefusedKey, leafYield, secretProblem } from "./leaf-yield.ts";
 import { ruleProblem } from "./rule-problem.ts";
 import type { CompileTarget, Yield } from "./yield.ts";
 
@@ -83,10 +83,14 @@ export function bareYield({ path, schema }: Omit<NodePlace, "position">, base: Y
   return { ...base, path, text: formatInstancePath(path), schema, value: undefined };
 }
 
-function refusedNode({ schema, position }: NodePlace, target: CompileTarget): Result<never> | undefined {
+function refusedNode({ schema, path, position }: NodePlace, target: CompileTarget): Result<never> | undefined {
   // A key that is a secret would appear in every path.
+  let depth = path.length;
   for (let node: DataSchemaNode | undefined = schema; node !== undefined; node = node.parent) {
-    const key = node.kind === "list" ? node.keys.find((each) => target.isSecret(each)) : undefined;
+    const segment = path[(depth -= 1)];
+    const given = segment?.kind === "entry" ? segment.keys : [];
+    const key =
+      node.kind === "list" ? node.keys.find((each, at) => isRefusedKey(each, given[at]?.value, target)) : undefined;
     if (key !== undefined) return secretProblem(key, position);
   }
   if (!schema.config)

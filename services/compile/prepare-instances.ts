@@ -95,6 +95,10 @@ export interface ResourceOptions {
   readonly alongside?: readonly Change[];
   /** By device id, the resources of each instance's last put. Without them, no item counts as deleted from a list. */
   readonly previous?: ReadonlyMap<string, ReadonlyMap<DeviceId, readonly PreviousResource[]>>;
+  /** By service, in place of the target's own test. */
+  readonly literalTests?: ReadonlyMap<string, (text: string) => boolean>;
+  /** Whether a service gets the `limited` keeper of its targets. Default: none does. */
+  readonly limitsSecretRefs?: (service: string) => boolean;
   /** Default: every put repairs. */
   readonly repairs?: Repairs;
   /** Default: the target's present labels and variables. */
@@ -105,5 +109,12 @@ export interface ResourceOptions {
 export function targetFor(service: string, target: InstanceTarget, options: ResourceOptions): InstanceTarget {
   const { inputLog, allocator, metadataOf } = options;
   const own = metadataOf ? { ...target, metadata: metadataOf(target) } : target;
-  return { ...watchedBy(inputLog, service, own), allocate: allocator?.of(service) };
+  const acceptsLiteral = options.literalTests?.get(service) ?? target.acceptsLiteral;
+  const watched = watchedBy(inputLog, service, withKeeperOf(service, own, options));
+  return { ...watched, allocate: allocator?.of(service), acceptsLiteral };
+}
+
+export function withKeeperOf(service: string, target: InstanceTarget, options: ResourceOptions): InstanceTarget {
+  const secrets = options.limitsSecretRefs?.(service) === true ? target.secrets?.limited?.() : undefined;
+  return secrets === undefined ? target : { ...target, secrets };
 }

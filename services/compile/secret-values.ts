@@ -6,7 +6,7 @@ import { pathText } from "../../model/tree.ts";
 import { type PlainValue, type SealedValue, plainValue } from "../../model/value.ts";
 import { describeType, parseValue } from "../../model/values/canonical-value.ts";
 import type { Yield } from "./yield.ts";
-import { referenceError } from "./secret-reference.ts";
+import { notSecretError, referenceError, takesReference } from "./secret-reference.ts";
 import { withTakenLines } from "../dialects/named-yields.ts";
 import { inChain } from "../nested/chain.ts";
 import { type Identify, hasIdentities, localIdentity } from "../../codec/cli/line-identity.ts";
@@ -16,13 +16,15 @@ export interface SecretKeeper {
   /** Absent offline, where the reference stands in for its secret. `problem` never quotes the secret. */
   readonly resolve?: (reference: string) => Promise<{ readonly text: string } | { readonly problem: string }>;
   readonly seal: (value: PlainValue, path: string) => Promise<SealedValue>;
+  /** The same keeper, for the references that `auth.secretRefs` allows. Absent offline. */
+  readonly limited?: () => SecretKeeper;
   /** Absent offline, where the identities of CLI lines are local. */
   readonly identifier?: () => Promise<Identify>;
 }
 
 interface SecretTarget {
   readonly schema: Schema;
-  readonly isSecret: (node: DataSchemaNode) => boolean;
+  readonly isSecret: (node: DataSchemaNode, text?: string) => boolean;
   readonly secrets?: SecretKeeper;
 }
 
@@ -42,8 +44,10 @@ export async function sealYields(yields: readonly Yield[], target: SecretTarget)
   const placed = hasReferences ? withTakenLines(clear, target.schema) : clear;
   const sealed: Yield[] = [];
   for (const each of await withLineIdentities(placed, target)) {
-    const { schema, value } = each;
-    sealed.push(value?.kind === "plain" && target.isSecret(schema) ? await sealYield(each, value, target) : each);
+    const { schema, value, secretRef } = each;
+    const isSecret = (text: string): boolean =>
+      target.isSecret(schema, text) || (secretRef !== undefined && takesReference(schema, target));
+    sealed.push(value?.kind === "plain" && isSecret(value.text) ? await sealYield(each, value, target) : each);
   }
   return ok(sealed);
 }
@@ -53,7 +57,7 @@ function resolvedValue(made: Yield, target: SecretTarget): Promise<Result<PlainV
   const { schema, secretRef, secretWords, value } = made;
   if (value !== undefined) return undefined;
   if (secretWords !== undefined) return lineSecret(made, target);
-  return secretRef !== undefined && "type" in schema && target.isSecret(schema)
+  return secretRef !== undefined && "type" in schema && takesReference(schema, target)
     ? referencedValue(made, schema, target)
     : undefined;
 }
@@ -93,13 +97,16 @@ async function sealYield(made: Yield, clear: PlainValue, target: SecretTarget): 
 }
 
 async function referencedValue(
-  { secretRef = "", writer }: Yield,
-  { type, module, name }: LeafSchema | LeafListSchema,
-  { schema, secrets }: SecretTarget,
+  { secretRef = "", writer, text }: Yield,
+  leaf: LeafSchema | LeafListSchema,
+  { schema, secrets, isSecret }: SecretTarget,
 ): Promise<Result<PlainValue>> {
+  const { type, module, name } = leaf;
   if (secrets?.resolve === undefined) return ok(plainValue("string", secretRef));
   const resolved = await secrets.resolve(secretRef);
   if ("problem" in resolved) return referenceError(`cannot read secret ${secretRef}: ${resolved.problem}`, writer);
+  // A read would store it in clear text.
+  if (!isSecret(leaf, resolved.text)) return notSecretError(text, writer);
   const value = parseValue(type, resolved.text, { schema, form: { kind: "json", module } });
   if (value.kind === "ok") return value;
   const expected = value.diagnostics[0]?.expected ?? describeType(type);

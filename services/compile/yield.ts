@@ -68,9 +68,12 @@ export interface CompileTarget {
   readonly schema: Schema;
   /** The configuration that lines and resources may refer to. Default: none. */
   readonly desired?: Pick<DesiredDevice, "items" | "links"> | undefined;
-  /** Secret leafs take no literal, unless `acceptsLiteral` says so. */
-  readonly isSecret: (node: DataSchemaNode) => boolean;
-  readonly acceptsLiteral?: (node: DataSchemaNode) => boolean;
+  /** With `text`, also whether that value of the leaf is a secret. */
+  readonly isSecret: (node: DataSchemaNode, text?: string) => boolean;
+  /** Whether a secret may be given as this literal. Default: none may. */
+  readonly acceptsLiteral?: ((text: string) => boolean) | undefined;
+  /** Whether no rule but the guess decides about the node. Only such a list key can be an accepted literal. */
+  readonly isGuessed?: (node: DataSchemaNode) => boolean;
   /** Shared by what is compiled for one submission; without it this device has one of its own. */
   readonly budget?: CompileBudget;
 }

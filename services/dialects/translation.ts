@@ -21,7 +21,7 @@ export interface DialectChange {
   readonly to: CliModel;
   /** The digest of `to`. */
   readonly moduleSet: string;
-  readonly isSecret: (node: DataSchemaNode) => boolean;
+  readonly isSecret: (node: DataSchemaNode, text?: string) => boolean;
   readonly reveal: (value: SealedValue, path: string) => string;
   readonly seal: (value: PlainValue, path: string) => SealedValue;
 }
@@ -89,7 +89,7 @@ export class Translation {
     return Array.from(walkNode(line.path, line.node), ({ path: segments, node }) => {
       const path = formatInstancePath(segments);
       const value = "value" in node ? node.value : undefined;
-      return { path, value: value?.kind === "plain" && isSecret(node.schema) ? seal(value, path) : value };
+      return { path, value: value?.kind === "plain" && isSecret(node.schema, value.text) ? seal(value, path) : value };
     });
   }
 

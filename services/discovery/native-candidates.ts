@@ -4,7 +4,7 @@ import type { Candidate } from "./trials.ts";
 import { KINDS } from "../../resources/families.ts";
 import { NATIVE } from "../../resources/kinds/native.ts";
 import { type NativeReading, nativeSubtree } from "../../resources/mapping/native-subtrees.ts";
-import { type PresentObject, type ResourceSource, escapedSpec } from "./resource-candidates.ts";
+import { ON_REMOVE, type PresentObject, type ResourceSource, escapedSpec } from "./resource-candidates.ts";
 import { fieldText } from "./document-text.ts";
 import { grouped } from "../../model/grouped.ts";
 import { newMapping } from "../../resources/mapping/mapping.ts";
@@ -73,7 +73,9 @@ export function nativeCandidates(
         nodes: nodes.map(({ text }) => text),
         obstacles,
         head: fieldText("kind", NATIVE),
-        ...(isWhole ? { body: fieldText("exclusive", true) + spec, fallback: spec } : { body: spec }),
+        ...(isWhole
+          ? { body: ON_REMOVE + fieldText("exclusive", true) + spec, fallback: ON_REMOVE + spec }
+          : { body: ON_REMOVE + spec }),
       };
     },
   );

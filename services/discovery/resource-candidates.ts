@@ -12,8 +12,10 @@ import { type Skipped, type Subject, type UnreadField, defect } from "./findings
 import type { Candidate } from "./trials.ts";
 import { followsRedistribution } from "../../resources/mapping/policy-chain.ts";
 import type { ConfigNode } from "../../resources/mapping/config-node.ts";
-import { isLogical, unitIndex } from "../../resources/objects/logical-objects.ts";
 import { DELETE_OBJECT } from "../instance-details.ts";
+
+/** A discovered document stands for configuration that exists, so deleting the document is meant to delete that. */
+export const ON_REMOVE = fieldText("onRemove", DELETE_OBJECT);
 
 export interface ResourceSource {
   readonly family: ModelFamily;
@@ -27,8 +29,6 @@ export interface ReadObject extends Subject {
   readonly redundant?: readonly string[];
   /** The document's `layout`, if it needs one. */
   readonly layout?: object | undefined;
-  /** It is a port whose VLANs or addresses lie in units. */
-  readonly hasUnits?: boolean;
   /** Paths of its `copiedNodes`. */
   readonly copied?: readonly string[];
   /** Paths of the subtrees that make it up. */
@@ -71,8 +71,7 @@ export function readObjects(kind: string, { family, config, providerConfig }: Re
         const copied = pathsOf({ nodes: each.copiedNodes?.() ?? [] });
         const layout = layoutOf(each, family);
         const redundant = each.redundant?.() ?? [];
-        const hasUnits = kind === "Interface" && usesUnits(each);
-        objects.push({ ...subject, spec: parsed?.data, nodes, copied, layout, redundant, hasUnits });
+        objects.push({ ...subject, spec: parsed?.data, nodes, copied, layout, redundant });
       }
     }
   } catch (error) {
@@ -86,11 +85,6 @@ function layoutOf(object: Found, family: ModelFamily): object | undefined {
   return entriesOf(section).length === 0 ? undefined : { [family.name]: section };
 }
 
-function usesUnits({ spec, nodes: [port] }: Found): boolean {
-  const isInService = ["switchport", "vrf", "ipv4", "ipv6"].some((field) => valuesAt(spec, field).flat().some(Boolean));
-  return isInService && port !== undefined && port.children().some(({ text }) => unitIndex(text) !== undefined);
-}
-
 function pathsOf({ nodes }: Pick<Found, "nodes">): string[] {
   return nodes.map(({ path }) => formatInstancePath(path));
 }
@@ -99,23 +93,14 @@ function fieldsOf(subject: Subject, reasons: Readonly<Record<string, string>> = 
   return Object.entries(reasons).map(([field, message]) => ({ ...subject, field, message }));
 }
 
-export function resourceCandidate({
-  kind,
-  name,
-  spec: whole,
-  nodes,
-  layout,
-  redundant = [],
-  hasUnits = false,
-}: ReadObject): Candidate {
+export function resourceCandidate({ kind, name, spec: whole, nodes, layout, redundant = [] }: ReadObject): Candidate {
   const spec = escapedSpec(withoutFields(whole, redundant));
   const short = written(spec, "without-empty-lists");
   const isValid = KINDS.get(kind)?.schema.safeParse(short).success === true;
   const stated = isValid ? short : written(spec);
   const specText = fieldText("spec", stated) + (layout === undefined ? "" : fieldText("layout", escapedSpec(layout)));
-  const onRemove = isLogical({ kind, name }) || hasUnits ? fieldText("onRemove", DELETE_OBJECT) : "";
-  const [body = onRemove + specText, fallback] = exclusiveValues(kind, stated).map(
-    (each) => onRemove + fieldText("exclusive", each) + specText,
+  const [body = ON_REMOVE + specText, fallback] = exclusiveValues(kind, stated).map(
+    (each) => ON_REMOVE + fieldText("exclusive", each) + specText,
   );
   return { kind, name, nodes, head: fieldText("kind", kind), body, fallback };
 }

@@ -9,7 +9,7 @@ import { nativeSubtree } from "../../resources/mapping/native-subtrees.ts";
 import { entryPath } from "../ownership/draft/list-order.ts";
 import type { Survey } from "./survey.ts";
 import { fieldText } from "./document-text.ts";
-import { escapedSpec } from "./resource-candidates.ts";
+import { ON_REMOVE, escapedSpec } from "./resource-candidates.ts";
 import { type AreaRules, areaName, areaOf, pathsDownTo } from "./rest-areas.ts";
 import type { Candidate } from "./trials.ts";
 
@@ -78,6 +78,6 @@ function restCandidate(area: string, name: string, subtrees: NativeSpec["subtree
     area,
     obstacles: ["no kind covers it"],
     head: fieldText("kind", NATIVE),
-    body: fieldText("spec", escapedSpec({ subtrees })),
+    body: ON_REMOVE + fieldText("spec", escapedSpec({ subtrees })),
   };
 }

@@ -126,6 +126,14 @@ const resourceRule = rule.pick({ for: true, when: true }).extend({
     .boolean()
     .optional()
     .describe("true: the lists that the spec gives replace the present ones. false: they add to them."),
+  allRoutes: z
+    .boolean()
+    .optional()
+    .describe("A new external peer passes all routes in each direction for which it has no policy."),
+  wait: z
+    .boolean()
+    .optional()
+    .describe("Where a target lacks configuration that the resource needs, wait for a later put to supply it."),
 });
 
 const nestedRule = rule.pick({ for: true, when: true }).extend({
@@ -153,9 +161,11 @@ const intents = {
   renamedFrom: name.optional().describe("Its former name. It takes over that service's nodes and pool values."),
   adopt: z.boolean().optional().describe("Refuse to create the service if that would change a device."),
   onRemove: z
-    .enum(["delete", "keep", "restore"])
+    .enum(["delete", DELETE_OBJECT, "keep", "restore"])
     .optional()
-    .describe("When the service is removed: delete its nodes (default), keep them, or restore the earlier values."),
+    .describe(
+      "When the service is removed: delete what it created (default), also delete the objects that existed before it, keep its nodes, or restore the earlier values.",
+    ),
 };
 
 export const resourceSchema = resourceRule.extend({
@@ -163,12 +173,6 @@ export const resourceSchema = resourceRule.extend({
   description,
   team,
   ...intents,
-  onRemove: z
-    .enum(["delete", DELETE_OBJECT, "keep", "restore"])
-    .optional()
-    .describe(
-      "When the service is removed: delete its nodes (default), delete its whole object, keep the nodes, or restore the earlier values.",
-    ),
   targets: targetsSchema,
 });
 
@@ -211,6 +215,10 @@ export const poolSchema = z
       .max(100)
       .optional()
       .describe("Paths whose values on any device are skipped. A list without keys means all its entries."),
+    allowExisting: z
+      .boolean()
+      .optional()
+      .describe("Also give out values that a service's targets have, as a pool of port numbers must."),
   })
   .meta({
     oneOf: [

@@ -115,6 +115,8 @@ export interface ResourceRule extends Pick<Rule, "for" | "when" | "position"> {
   /** A name, or names by family. */
   readonly providerConfigRef: PositionedValue | undefined;
   readonly exclusive?: boolean;
+  readonly allRoutes?: true;
+  readonly wait?: true;
 }
 
 /** An entry of a definition's `definitions`. */

@@ -10,6 +10,7 @@ import {
   failure,
   mapOk,
   ok,
+  sourceError,
 } from "../../model/diagnostic.ts";
 import { formatInstancePath, isInSubtree } from "../../model/path.ts";
 import { type DataSchemaNode, isParentSchema } from "../../model/schema.ts";
@@ -21,8 +22,8 @@ import { type NodePlace, type YieldBase, type YieldContext, absentYield, nodeYie
 import type { Yield } from "../compile/yield.ts";
 import { MANUAL_EDIT } from "../desired-state.ts";
 import { parseDevicePath, parseEditedPath, storedNode } from "./device-path.ts";
-import type { CompiledEdit, Edit, FixEdit, LoadEdit, SetEdit } from "./edit.ts";
-import { type EditTarget, fileYields } from "./file-yields.ts";
+import { type CompiledEdit, type Edit, type FixEdit, type LoadEdit, type SetEdit, fileOf } from "./edit.ts";
+import { type EditTarget, type FileYields, fileYields } from "./file-yields.ts";
 import { deletedWith, withKeyTargets } from "./key-target-edits.ts";
 import { withNamedLines } from "../dialects/named-yields.ts";
 
@@ -30,9 +31,10 @@ export type EditDiagnosticCode = "edit-path" | "not-set";
 
 export function* compileEdit(given: Edit, target: EditTarget): Steps<Result<CompiledEdit>> {
   if (given.kind === "fix") return yield* compileFix(given, target);
+  if (given.kind === "load")
+    return yield* compileLoad({ ...given, file: fileOf(given, target.desired.device) }, target);
   const edit = given.kind === "set" ? withLastWord(given, target) : given;
-  const context = { target, base: editBase(edit.kind === "load" ? edit.file.name : "PATH") };
-  if (edit.kind === "load") return yield* compileLoad(edit, context);
+  const context = { target, base: editBase("PATH") };
   if (edit.kind === "delete") {
     const roots = allOk([edit.path, ...(edit.also ?? [])].map((text) => deletedRoot(text, context)));
     return mapOk(roots, (clear) => ({ yields: [], clear, isDeletion: true }));
@@ -65,7 +67,7 @@ function* compileFix({ rule, devices, ...options }: FixEdit, target: EditTarget)
   const { text = "", remove = [] } = devices[target.desired.device] ?? {};
   if (text === "") return ok({ yields: [], clear: remove, written: [] });
   const file = { name: `fix of rule ${rule}`, text };
-  const loaded = yield* compileLoad({ ...options, kind: "load", file }, { target, base: editBase(file.name) });
+  const loaded = yield* compileLoad({ ...options, kind: "load", file }, target);
   return mapOk(loaded, (edit) => ({ ...edit, clear: [...edit.clear, ...remove] }));
 }
 
@@ -119,10 +121,8 @@ function argumentData(name: string, text: string | undefined, isYaml: boolean): 
   return isYaml ? readYamlDocument(name, text) : ok(scalarAt(text, startOf(name)));
 }
 
-function* compileLoad(
-  load: LoadEdit,
-  { base, target }: YieldContext & { readonly target: EditTarget },
-): Steps<Result<CompiledEdit>> {
+function* compileLoad(load: LoadEdit, target: EditTarget): Steps<Result<CompiledEdit>> {
+  const base = editBase(load.file.name);
   const roots = allOk((load.replace ?? []).map((text) => parseDevicePath(target.schema, target.desired, text)));
   if (roots.kind === "error") return roots;
   const replace = roots.value.map(({ path }) => formatInstancePath(path));
@@ -135,9 +135,16 @@ function* compileLoad(
   const remedy = "correct --replace, or delete the subtree with tenure delete";
   if (empty.length > 0)
     return failure(empty.map((root) => editProblem("not-set", `${load.file.name} has nothing at ${root}`, remedy)));
+  // Otherwise the other files of the request would be planned without this one.
+  if (load.also !== undefined && isBlank(read.value))
+    return failure([sourceError("not-set", "there is no configuration to load", base.writer)]);
   yield;
   const edit = withKeyTargets({ yields, clear: [...replace, ...negated, ...defaults] }, { base, target });
   return mapOk(edit, (complete) => ({ ...read.value, ...complete, skipped }));
+}
+
+function isBlank({ yields, clear = [], written, missed = [] }: FileYields): boolean {
+  return written === undefined && yields.length + clear.length + missed.length === 0;
 }
 
 export function editBase(source: string): YieldBase {

@@ -25,6 +25,8 @@ export interface LoadEdit {
   readonly kind: "load";
   /** XML, JSON, YAML or CLI text, from the top of the configuration. */
   readonly file: { readonly name: string; readonly text: string };
+  /** The devices that get another file in place of `file`. */
+  readonly also?: readonly DeviceFile[] | undefined;
   /** Subtrees in which everything that the file lacks is deleted. */
   readonly replace?: readonly string[] | undefined;
   /** The plan has no permission for CLI lines without a pattern. */
@@ -33,6 +35,12 @@ export interface LoadEdit {
   readonly isStrict?: true;
   /** It is recorded without a plan, and without that permission. */
   readonly refusesUnpredicted?: true;
+}
+
+export interface DeviceFile {
+  /** Names and selectors in a request, and ids once it is stored. */
+  readonly devices: readonly string[];
+  readonly file: LoadEdit["file"];
 }
 
 /** The fix of a compliance rule with `lines`, which differs from device to device. */
@@ -67,4 +75,9 @@ export interface CompiledEdit {
   readonly notes?: readonly string[];
   /** Those of the notes whose line does not do what it says, such as a negation that matches no line. */
   readonly missed?: readonly string[];
+}
+
+/** By device id. */
+export function fileOf({ file, also }: LoadEdit, device: string): LoadEdit["file"] {
+  return also?.find(({ devices }) => devices.includes(device))?.file ?? file;
 }

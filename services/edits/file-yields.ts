@@ -47,7 +47,7 @@ export interface EditTarget extends CompileTarget {
 
 type Yields = Result<readonly Yield[]>;
 
-interface FileYields extends Omit<CompiledEdit, "clear"> {
+export interface FileYields extends Omit<CompiledEdit, "clear"> {
   readonly clear?: readonly string[];
 }
 

@@ -53,8 +53,8 @@ export function* proposeEdit(
   const [first] = edits.values();
   const missing = first?.isDeletion ? first.clear.filter((_, index) => !deletesAny(index, drafts, edits)) : [];
   if (missing.length > 0) return failure(missing.map(nothingToDo));
-  if (explanations.length === 0 && first?.yields.length === 0 && first.written === undefined)
-    return failure([nothingToDo(first.clear[0])]);
+  const onlyDeletes = edits.values().every(({ yields, written }) => yields.length === 0 && written === undefined);
+  if (explanations.length === 0 && first !== undefined && onlyDeletes) return failure([nothingToDo(first.clear[0])]);
   const statuses = statusWrites(state, drafts, [], { kind: "submission", writers: () => MANUAL_EDIT });
   const writes = { services: [], definitions: [], statuses };
   return ok(yield* proposalOf(state, { drafts, explanations, requests, writes }));
@@ -89,7 +89,7 @@ function nothingToDo(path: string | undefined): Diagnostic {
   return editProblem(
     "not-set",
     `the desired configuration has nothing at ${path}`,
-    "tenure show DEVICE; a node that was added out of band is deleted by tenure plan create",
+    "tenure show DEVICE; a node that was added out of band is deleted by tenure plan create --device DEVICE",
   );
 }
 

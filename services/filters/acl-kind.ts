@@ -10,6 +10,7 @@ import {
   listId,
 } from "../../plan/filters/packets/list-changes.ts";
 import {
+  IMPLICIT_PERMITS,
   NEIGHBOR_DISCOVERY,
   type PacketRule,
   only,
@@ -18,10 +19,11 @@ import {
 } from "../../plan/filters/packets/packet-rules.ts";
 import { onSides } from "../../plan/filters/sides.ts";
 import { type ConfigChange, SIDES, type Side } from "../../resources/effects/config-change.ts";
+import { templateSources } from "../../resources/effects/filter-uses.ts";
 import { type AclEntry, type AclSpec, neighborPlace, portRange, protocolNumber } from "../../resources/kinds/acl.ts";
 import type { PrefixListSpec } from "../../resources/kinds/policy.ts";
 import { subjectKey } from "../../resources/read-resources.ts";
-import { type FilterObject, type FilterObjects, specOf, unreadReason, useLabel } from "./kind-objects.ts";
+import { type FilterObject, type FilterObjects, nodeNames, specOf, unreadReason, useLabel } from "./kind-objects.ts";
 
 interface Attachment extends ListName {
   readonly port: string;
@@ -29,22 +31,37 @@ interface Attachment extends ListName {
   readonly path: InstancePath;
 }
 
+/** The uses that drop what a list denies. */
+const GUARD = /\b(?:access-(?:class|group)|traffic-filter|acl-set|snmp|ntp|ssh|http|netconf|restconf|(?:in|out)put)\b/u;
+
+/** Before the implicit deny of an IPv6 list. OpenConfig is also the model of EOS, IOS-XR and NX-OS. */
+const IMPLIED_BY_FAMILY: Readonly<Record<string, readonly PacketRule[]>> = {
+  iosxe: [IMPLICIT_PERMITS.neighborDiscovery],
+  openconfig: [IMPLICIT_PERMITS.icmpv6],
+};
+
 export function aclKindChanges(change: ConfigChange, objects: FilterObjects): readonly FilterChange[] {
   const acls = objects.all.filter(({ kind }) => kind === "ACL");
   const byId = new Map(acls.map((acl) => [listId(nameOf(acl)), acl]));
   const edited = acls.flatMap((acl): EditedList | [] => {
     const paths = objects.pathsBehind(acl);
     const exists = { before: acl.sides.before !== undefined, after: acl.sides.after !== undefined };
-    const otherUses = [...new Set(otherUsesOf(objects, acl, "after").map(useLabel))];
+    const uses = otherUsesOf(objects, acl, "after");
+    const otherUses = [...new Set(uses.map(useLabel))];
+    const isSelector = uses.map(nodeNames).some((names) => names.includes("class-map") || !GUARD.test(names));
     const wasNamed = otherUsesOf(objects, acl, "before").length > 0;
-    return paths.length === 0 ? [] : { ...nameOf(acl), exists, paths, otherUses, wasNamed };
+    return paths.length === 0 ? [] : { ...nameOf(acl), exists, paths, otherUses, wasNamed, isSelector };
   });
   const unsure = acls.flatMap((acl) => unsurePlaces(change, objects, acl));
   // A list that is not read may take the place of another.
   const doubt = unsure.find(({ names }) => names.before === undefined)?.doubt;
   return listChanges({
     edited,
-    places: [...attachedPlaces(change, acls, doubt), ...unsure],
+    places: [
+      ...attachedPlaces(change, acls, doubt),
+      ...unsure,
+      ...acls.flatMap((acl) => lostTemplates(change, objects, acl)),
+    ],
     rulesOf: (side, list) => rulesOf(change, side, byId.get(listId(list)), objects),
   });
 }
@@ -124,6 +141,21 @@ function unsurePlaces(change: ConfigChange, objects: FilterObjects, acl: FilterO
   });
 }
 
+/** The ports that no longer inherit the list from an interface template. */
+function lostTemplates(change: ConfigChange, objects: FilterObjects, acl: FilterObject): readonly Place[] {
+  const { name, version } = nameOf(acl);
+  return templateSources(change.trees.before, objects.usesOf(acl, "before"))
+    .filter((path) => change.changesAt(path))
+    .map((path) => ({
+      label: useLabel(path),
+      version,
+      names: { before: name, after: undefined },
+      paths: [path],
+      partlyExplained: [path],
+      doubt: "the lists of an interface template",
+    }));
+}
+
 function rulesOf(
   change: ConfigChange,
   side: Side,
@@ -139,7 +171,7 @@ function rulesOf(
   }
   const rules = spec.entries.map((entry) => ruleOf(change, side, spec.version, entry));
   const stated = spec.neighborDiscovery === true ? [NEIGHBOR_DISCOVERY] : [];
-  const implied = change.family.name === "iosxe" && spec.version === "ipv6" ? [NEIGHBOR_DISCOVERY] : [];
+  const implied = spec.version === "ipv6" && object.endsImplicitly ? (IMPLIED_BY_FAMILY[change.family.name] ?? []) : [];
   const entries = rules.toSpliced(neighborPlace(spec.entries).to, 0, ...stated);
   return [...entries, ...implied, ruleForAll(spec.otherwise === "permit")];
 }

@@ -7,6 +7,7 @@ import type { Platform } from "../../plan/filters/cli/platforms.ts";
 import { unknownDifference } from "../../plan/filters/difference.ts";
 import type { FilterChange, FilterChanges } from "../../plan/filters/filter-change.ts";
 import { ConfigChange } from "../../resources/effects/config-change.ts";
+import { changesUses } from "../../resources/effects/filter-uses.ts";
 import { FILTER_KINDS } from "../../resources/effects/find-effects.ts";
 import { familyFor } from "../resources/device-family.ts";
 import { aclKindChanges } from "./acl-kind.ts";
@@ -31,16 +32,17 @@ export function filterChanges(
 }
 
 function touchesFilters(change: ConfigChange): boolean {
-  return [...FILTER_KINDS, "BGPPeer" as const].some((kind) => change.touched(kind).differences.length > 0);
+  const isRead = [...FILTER_KINDS, "BGPPeer" as const].some((kind) => change.touched(kind).differences.length > 0);
+  return isRead || FILTER_KINDS.some((kind) => changesUses(change, kind));
 }
 
 function kindChanges(change: ConfigChange): FilterChanges {
   const objects = new FilterObjects(change);
-  const { filters, routing } = policyKindChanges(change, objects);
+  const { filters, ...others } = policyKindChanges(change, objects);
   const unread = FILTER_KINDS.flatMap((kind): FilterChange | [] => {
     const { hasFailed, differences: paths } = change.of(kind);
     const difference = unknownDifference([`the objects of kind ${kind}, which could not be read`]);
     return hasFailed && paths.length > 0 ? { ...difference, kind: "kind", name: kind, usedBy: [], paths } : [];
   });
-  return { filters: [...aclKindChanges(change, objects), ...filters, ...unread], routing };
+  return { filters: [...aclKindChanges(change, objects), ...filters, ...unread], ...others };
 }

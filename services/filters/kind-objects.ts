@@ -49,6 +49,13 @@ export class FilterObjects {
     return [...new Set(mentions.flatMap(({ path }) => this.#definitions.atOrAbove(path)))];
   }
 
+  /** A value elsewhere is its name, which may be a use of a form that is not known. */
+  mayBeNamed(object: FilterObject): boolean {
+    return (this.#mentions.after.get(object) ?? []).some(
+      ({ strength, path }) => strength === "name" && this.#definitions.atOrAbove(path).length === 0,
+    );
+  }
+
   /** The nodes outside all filters that use it. */
   usesOf(object: FilterObject, side: Side): readonly InstancePath[] {
     const uses = (this.#mentions[side].get(object) ?? []).filter(({ strength }) => strength === "use");
@@ -72,6 +79,10 @@ export function useLabel(path: InstancePath): string {
     .slice(0, secret > 0 ? secret : -1)
     .filter(({ name }) => name !== "configuration" && name !== "config");
   return pathWords(formatInstancePath(shown));
+}
+
+export function nodeNames(path: InstancePath): string {
+  return path.map(({ name }) => name).join(" ");
 }
 
 function objectsOf(change: ConfigChange, kind: FilterKind): readonly FilterObject[] {

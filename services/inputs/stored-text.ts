@@ -4,7 +4,7 @@ import { KINDS } from "../../resources/families.ts";
 import type { ServiceState } from "../desired-state.ts";
 import { Verbatim, entriesOf, fieldText, isCollection } from "../discovery/document-text.ts";
 import type { Spellings } from "../documents/parameter-spellings.ts";
-import { DELETE_OBJECT } from "../instance-details.ts";
+import { DELETE_OBJECT, writtenOnRemove } from "../instance-details.ts";
 import type { Inventory } from "./inventory.ts";
 import { isPlaceholder } from "../review/parameter-secrets.ts";
 
@@ -62,7 +62,7 @@ export function instanceYaml(
     pinned,
     description: details?.inputs?.description,
     team: details?.inputs?.team,
-    onRemove: details?.inputs?.onRemove,
+    onRemove: writtenOnRemove(details?.inputs),
     targets:
       written === undefined
         ? service.targets.flatMap((id) => inventory.device(id)?.name ?? []).sort()

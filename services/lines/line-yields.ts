@@ -143,7 +143,10 @@ function statedYields(own: Placed, { step }: Match, line: FilledLine, { base, ta
         return ok(
           step.pattern.kind === "numbers" && step.value?.startsWith("add ") ? { ...made, relation: "depends" } : made,
         );
-      if (!target.isSecret(node.schema)) return ok({ ...made, value: node.value });
+      const text = node.value.kind === "plain" ? node.value.text : "";
+      const isSecret =
+        target.isSecret(node.schema, text) && (target.isSecret(node.schema) || target.acceptsLiteral?.(text) !== true);
+      if (!isSecret) return ok({ ...made, value: node.value });
       return withSecret(made, line, step);
     }),
   );

@@ -6,14 +6,16 @@ import { valuesEqual } from "../../model/value.ts";
 import { KINDS } from "../../resources/families.ts";
 import { NATIVE } from "../../resources/kinds/native.ts";
 import type { Yield } from "../compile/yield.ts";
-import type { DesiredState, DeviceId, ServiceLink } from "../desired-state.ts";
+import { type DesiredState, type DeviceId, type ServiceLink, isExisting } from "../desired-state.ts";
 import { enforceLists } from "../exclusive/enforce-lists.ts";
-import type { Removal } from "../instance-details.ts";
+import { type Removal, keepsExisting } from "../instance-details.ts";
 import { followCopies } from "../resources/follow-copies.ts";
 import { familyIn, leftoverParts } from "../resources/object-parts.ts";
+import { leavingLinks, takenObjects } from "../resources/removal/leaving-links.ts";
 import { type ResourceHistory, awaitedObjects, resourceHistory } from "../resources/removal/leaving-objects.ts";
 import type { DeviceAccess } from "../resources/removal/management-access.ts";
 import { releaseWithObjects } from "../resources/removal/release-with-objects.ts";
+import { markReplacingNodes } from "../resources/removal/replacing-nodes.ts";
 import type { ResourceEdit } from "../resources/resource-edit.ts";
 import { unmetRequirement } from "../status.ts";
 import { keyProblems } from "./checks/key-references.ts";
@@ -21,6 +23,7 @@ import { structuralOverrides } from "./checks/overrides.ts";
 import { assertYields, needsNode } from "./draft/assert-yields.ts";
 import { deleteNodes } from "./draft/delete-nodes.ts";
 import { type DeviceDraft, linkText, linksEqual } from "./draft/device-draft.ts";
+import { leaveExisting } from "./draft/existing-nodes.ts";
 import { followEntries } from "./draft/follow-entries.ts";
 import { keepNodes, withAncestors } from "./draft/keep-nodes.ts";
 import { type ComparedOutput, NOTHING_OVERRIDDEN, type Overridden, compareOutput } from "./draft/overridden.ts";
@@ -54,6 +57,9 @@ export interface DeviceChange extends ComparedOutput {
   /** The overrides that stay in effect. */
   readonly held: Overridden;
   readonly removal: Removal | "released" | undefined;
+  readonly leavesDevice: boolean;
+  /** Its removal deletes only what it created. */
+  readonly keepsExisting: boolean;
   readonly resources: ResourceHistory;
 }
 
@@ -96,13 +102,18 @@ export function changesOn(
       : { requested: ownedIn(yields), lists: placedLists(yields), overridden: NOTHING_OVERRIDDEN };
     const repair = put && repairs?.(change.name, device);
     const stored = services.get(put?.renamedFrom ?? change.name);
-    const removal = (put ?? stored)?.details?.inputs?.onRemove;
-    const staysHere = removal === "keep" && put?.yields.has(device) === true;
+    const details = (put ?? stored)?.details;
+    const removal = details?.inputs?.onRemove;
+    const leavesDevice = put?.yields.has(device) !== true;
+    const staysHere = removal === "keep" && !leavesDevice;
+    const isReleased = change.kind === "remove" && change.keep === true;
     return {
       ...{ ...compared, service: change.name, instance: put?.position, yields, before, repair, edits },
       drops: [...new Set(edits.flatMap(({ drops }) => drops))],
       held: repair === undefined ? compared.overridden : NOTHING_OVERRIDDEN,
-      removal: change.kind === "remove" && change.keep ? "released" : staysHere ? undefined : removal,
+      removal: isReleased ? "released" : staysHere ? undefined : removal,
+      leavesDevice,
+      keepsExisting: !isReleased && keepsExisting(details),
       resources: resourceHistory(device, stored, put, awaited),
     };
   });
@@ -149,47 +160,52 @@ export function applyChanges(
 ): Applied {
   const explain: Explanation[] = [];
   const writers = new Map<string, string>();
-  const ended = changes.flatMap(
-    (change): readonly { removal: DeviceChange["removal"]; links: readonly ServiceLink[] }[] => {
-      const { service, yields, before, held, removal, drops } = change;
-      const effective = effectiveYields(change);
-      for (const path of absentPaths(effective))
-        deleteNodes(draft, draft.subtree(storedPath(draft, path)), { kind: "service", service }, explain);
-      const [once, lasting] = [yields.filter((each) => each.once), yields.filter((each) => !each.once)];
-      const after = assertYields(draft, service, lasting, explain, held.outputs);
-      if (once.length > 0) assertYields(draft, service, once, explain, held.outputs);
-      for (const link of before) draft.removeLink(link);
-      for (const link of after) draft.putLink(link);
-      for (const each of ownedIn(effective)) if (each.implied !== true) writers.set(each.text, service);
-      const kept = new Set([
-        ...after.map(linkText),
-        ...once.map(({ text: path }) => linkText({ service, relation: "owns", path })),
-      ]);
-      const links = before.filter((link) => !kept.has(linkText(link)));
-      // An item or a part of a filter that is deleted from a document goes, whatever its `onRemove` says.
-      const roots = new Set(drops);
-      const edited = new Set([...drops, ...change.edits.flatMap(filtersOf)]);
-      if (edited.size === 0) return [{ removal, links }];
-      const inside = links.filter(
-        ({ path, relation }) => (relation !== "owns" || !roots.has(path)) && isWithin(path, edited),
-      );
-      return [
-        { removal, links: links.filter(({ path }) => !isWithin(path, edited)) },
-        { removal: undefined, links: [...inside, ...drops.map((path) => dropLink(draft, service, path))] },
-      ];
-    },
-  );
+  const taken = takenObjects(changes);
+  const ended = changes.flatMap((change): readonly Ended[] => {
+    const { service, yields, before, held, drops } = change;
+    const effective = effectiveYields(change);
+    for (const path of absentPaths(effective))
+      deleteNodes(draft, draft.subtree(storedPath(draft, path)), { kind: "service", service }, explain);
+    const [once, lasting] = [yields.filter((each) => each.once), yields.filter((each) => !each.once)];
+    const after = assertYields(draft, service, lasting, explain, held.outputs);
+    if (once.length > 0) assertYields(draft, service, once, explain, held.outputs);
+    for (const link of before) draft.removeLink(link);
+    for (const link of after) draft.putLink(link);
+    for (const each of ownedIn(effective)) if (each.implied !== true) writers.set(each.text, service);
+    const kept = new Set([
+      ...after.map(linkText),
+      ...once.map(({ text: path }) => linkText({ service, relation: "owns", path })),
+    ]);
+    const links = before.filter((link) => !kept.has(linkText(link)));
+    // An item or a part of a filter that is deleted from a document goes, whatever its `onRemove` says.
+    const roots = new Set(drops);
+    const edited = new Set([...drops, ...change.edits.flatMap(filtersOf)]);
+    if (edited.size === 0) return byRemoval(draft, change, taken, links);
+    const inside = links.filter(
+      ({ path, relation }) => (relation !== "owns" || !roots.has(path)) && isWithin(path, edited),
+    );
+    return [
+      ...byRemoval(
+        draft,
+        change,
+        taken,
+        links.filter(({ path }) => !isWithin(path, edited)),
+      ),
+      { removal: undefined, links: [...inside, ...drops.map((path) => dropLink(draft, service, path))] },
+    ];
+  });
   for (const each of explain) if (each.kind === "case-ended") writers.set(each.path, each.service);
   const released = ended.flatMap(({ links, removal }) => {
     if (removal === undefined) return restoreRests(draft, links, explain);
     if (removal === "restore") return restoreNodes(draft, links, explain);
-    keepNodes(draft, links, explain, removal === "keep" ? "on-remove-keep" : removal);
+    if (removal === "existing") leaveExisting(draft, links, explain);
+    else keepNodes(draft, links, explain, removal === "keep" ? "on-remove-keep" : removal);
     return [];
   });
   // `keep` and `restore` win over another service of the submission that releases the same node.
   const spared = new Set(
     ended.flatMap(({ links, removal }) => {
-      const owned = removal ? ownedIn(links).filter(needsNode) : [];
+      const owned = removal && removal !== "existing" ? ownedIn(links).filter(needsNode) : [];
       if (removal !== "restore") return [...withAncestors(owned)];
       return owned.flatMap(({ path, existedBefore }) => (existedBefore ? path : []));
     }),
@@ -229,6 +245,10 @@ export function applyChanges(
   ];
   addDerivedLines(draft, effective, explain);
   followEntries(draft, services);
+  markReplacingNodes(
+    draft,
+    changes.flatMap((change) => (change.keepsExisting ? change.edits : [])),
+  );
   const overrides = structuralOverrides(draft, explain);
   for (const each of overrides) writers.set(each.path, each.service);
   const explanations = withRepairs(
@@ -240,6 +260,26 @@ export function applyChanges(
     changes,
   );
   return { errors, warnings, explanations, writers };
+}
+
+/** Links that end, and what becomes of their nodes. */
+interface Ended {
+  readonly removal: DeviceChange["removal"] | "existing";
+  readonly links: readonly ServiceLink[];
+}
+
+function byRemoval(
+  draft: DeviceDraft,
+  change: DeviceChange,
+  taken: ReadonlySet<string>,
+  links: readonly ServiceLink[],
+): readonly Ended[] {
+  if (!change.keepsExisting) return [{ removal: change.removal, links }];
+  const existing = new Set(leavingLinks(draft, change, taken, links.filter(isExisting)));
+  return [
+    { removal: "existing", links: [...existing] },
+    { removal: undefined, links: links.filter((link) => !existing.has(link)) },
+  ];
 }
 
 /** The subtrees that an ACL, prefix list or policy states whole. */

@@ -19,6 +19,8 @@ export interface PutInstance {
   readonly warnings?: readonly Diagnostic[];
   /** Targets on which the instance keeps its present links and changes nothing. */
   readonly waitingOn?: ReadonlySet<DeviceId>;
+  /** The unmet preconditions of its resources that lack `wait: true`. */
+  readonly unaskedWaits?: readonly Diagnostic[];
   readonly position: SourcePosition;
   /** It takes the links and the status of this instance, which the same submission removes. */
   readonly renamedFrom?: string | undefined;

@@ -74,7 +74,15 @@ type Reason =
       readonly device: DeviceId;
       readonly path: string;
       readonly service: string;
-      readonly reason: "linked" | "referenced" | "on-remove-keep" | "holds-others" | "holds-unowned" | "released";
+      readonly reason:
+        | "linked"
+        | "referenced"
+        | "on-remove-keep"
+        | "holds-others"
+        | "holds-unowned"
+        | "released"
+        | "existed"
+        | "replaced";
       readonly keepers: readonly Keeper[];
       readonly referrers: readonly string[];
       readonly value: Value | undefined;

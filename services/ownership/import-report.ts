@@ -35,6 +35,8 @@ export interface ImportReport {
     readonly status: ServiceStatus["kind"];
     readonly file?: string;
   }[];
+  /** The unmanaged nodes that changed out of band. Only a report of drift has them. */
+  readonly unmanaged?: readonly { readonly path: string; readonly change: "added" | "changed" | "deleted" }[];
   /** New CLI lines that no plan can write to a replacement, quoted without their secrets. */
   readonly unrestorable?: readonly string[];
 }

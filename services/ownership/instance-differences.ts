@@ -39,7 +39,7 @@ type Compared = { readonly [Field in keyof InstanceDetails]: InstanceDetails[Fie
 
 /**
  * Without what changes nothing by itself: the file and line of a failed precondition, the origin of an object, the
- * order of keys, and the text of a pool.
+ * order of keys, the text of a pool, and the marks of `withMarks`.
  */
 function detailsText({ resources, inputs, documents, ...others }: Compared): string | undefined {
   const placeless = resources?.map((each) => ({
@@ -50,6 +50,9 @@ function detailsText({ resources, inputs, documents, ...others }: Compared): str
   return serialize({
     ...others,
     file: undefined,
+    isGuarded: undefined,
+    keepsExisting: undefined,
+    limitsSecretRefs: undefined,
     resources: placeless,
     inputs: inputs && { ...inputs, keyOrders: undefined },
     documents: documents?.filter(({ name }) => !name.startsWith(POOL_PREFIX)),

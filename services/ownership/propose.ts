@@ -38,6 +38,7 @@ import { instancesEqual } from "./instance-differences.ts";
 import { brokenDocuments, decisionFinder, statusWrites } from "./put-statuses.ts";
 import type { DeviceAccess } from "../resources/removal/management-access.ts";
 import { remnantErrors } from "../resources/remnants.ts";
+import { unfilteredPeers } from "../resources/unfiltered-peers.ts";
 import { withSubject } from "../../model/error-subject.ts";
 
 export type { Change, PutInstance, RemoveInstance } from "./change.ts";
@@ -70,6 +71,8 @@ export interface ProposeOptions {
   readonly accessOf?: ((device: DeviceId) => DeviceAccess | undefined) | undefined;
   /** The instances whose documents must hold afterwards, with their positions. Default: the puts. */
   readonly submitted?: ReadonlyMap<string, SourcePosition>;
+  /** The instances whose new external peers need policies. Default: none. */
+  readonly guarded?: ReadonlySet<string> | undefined;
 }
 
 /**
@@ -80,7 +83,7 @@ export interface ProposeOptions {
  * whose status changes (the basis must cover them). `schemas` has a schema for each of these devices.
  *
  * Errors: `conflict` and `unknown-service`, all of them; else `dependency-cycle`, all of them; else `parent-missing`;
- * else `ReadBackDiffers`.
+ * else `ReadBackDiffers` and `unfiltered-peer`.
  */
 export function* proposeInSteps(
   state: DesiredState,
@@ -138,6 +141,7 @@ export function* proposeInSteps(
         ...restoreWarnings(draft, on(id), applied.get(id)?.explanations ?? []),
         ...remnantErrors(draft, on(id), state.services),
         ...heldParts(draft, on(id), state.services),
+        ...unfilteredPeers(draft, on(id), state.services, options.guarded),
       ],
     ]),
   );

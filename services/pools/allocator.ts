@@ -1,6 +1,6 @@
 /** Gives out the values of pools while one submission is compiled. Nothing is stored: the puts carry what they hold. */
 import { compareText } from "../../model/compare-text.ts";
-import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
+import { type Diagnostic, type Result, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import { someOf } from "../documents/find-definition.ts";
 import type { Allocation, InstanceDetails, UsedDocument } from "../instance-details.ts";
@@ -27,7 +27,11 @@ export interface PoolSources {
   readonly reserved?: readonly Holding[];
   /** Asked when a pool first gives a new value. Default: none is in use. */
   readonly usesOf?: (pool: Pool) => Result<readonly Use[]>;
+  readonly existing?: ExistingValues;
 }
+
+/** By pool, further values to skip, because the targets have them. */
+export type ExistingValues = ReadonlyMap<string, readonly Use[]>;
 
 interface Ledger {
   /** The holder of each index. */
@@ -37,6 +41,8 @@ interface Ledger {
 
 export class Allocator {
   readonly pools: ReadonlyMap<string, KnownPool>;
+  /** The new values that the pools chose. */
+  readonly chosen: Holding[] = [];
   readonly #sources: PoolSources;
   /** By service, then by `slotOf`. */
   readonly #stored = new Map<string, Map<string, Allocation>>();
@@ -101,27 +107,31 @@ export class Allocator {
     if (request.dry === true) return ok(present ?? valueAt(pool.extent, 0n));
     let result: Result<string>;
     if (request.wanted !== undefined) result = this.#takeWanted(service, pool, request.wanted, slot);
-    else result = present === undefined ? this.#takeLowest(service, pool) : ok(present);
+    else result = present === undefined ? this.#takeLowest(service, pool, request.key) : ok(present);
     if (result.kind === "ok") evaluated.set(slot, { pool: pool.name, key: request.key, value: result.value });
     return result;
   }
 
-  #takeLowest(service: string, pool: KnownPool): Result<string> {
+  #takeLowest(service: string, pool: KnownPool, key: string): Result<string> {
     const ledger = this.#ledger(pool.name);
+    const existing = this.#sources.existing?.get(pool.name) ?? [];
     if (ledger.free === undefined) {
       const uses = (pool.inUse.length === 0 ? undefined : this.#sources.usesOf?.(pool)) ?? ok([]);
-      ledger.free =
-        uses.kind === "ok" ? ok(new FreeValues(pool.extent, uses.value, (index) => ledger.held.has(index))) : uses;
+      const isHeld = (index: bigint): boolean => ledger.held.has(index);
+      ledger.free = mapOk(uses, (watched) => new FreeValues(pool.extent, [...watched, ...existing], isHeld));
     }
     if (ledger.free.kind === "error")
       return failure(ledger.free.diagnostics.map((each, index) => shared(each, pool.name, index)));
     const index = ledger.free.value.lowestFor(service);
-    if (index === undefined) return failure([shared(exhausted(service, pool, BigInt(ledger.held.size)), pool.name)]);
+    if (index === undefined)
+      return failure([shared(exhausted(service, pool, BigInt(ledger.held.size), existing[0]), pool.name)]);
     ledger.held.set(index, service);
-    return ok(valueAt(pool.extent, index));
+    const value = valueAt(pool.extent, index);
+    this.chosen.push({ service, pool: pool.name, key, value });
+    return ok(value);
   }
 
-  /** `inUse` does not apply: this is how a service adopts a value that is configured already. */
+  /** Nothing is skipped: this is how a service adopts a value that is configured already. */
   #takeWanted(service: string, pool: KnownPool, wanted: string, slot: string): Result<string> {
     const refused = (why: string, remedy: string): Result<never> =>
       failure([
@@ -182,14 +192,16 @@ function slotOf({ pool, key }: Pick<Allocation, "pool" | "key">): string {
   return `${pool} ${key}`;
 }
 
-function exhausted(service: string, pool: KnownPool, held: bigint): Diagnostic {
+function exhausted(service: string, pool: KnownPool, held: bigint, existing: Use | undefined): Diagnostic {
   const skipped = countOf(pool.extent) - held;
   const counts = `${String(held)} held${skipped > 0n ? `, ${String(skipped)} in use on devices` : ""}`;
+  const example = existing === undefined ? "" : `, as on ${existing.device} at ${existing.path}`;
+  const allow = existing === undefined ? "" : "; if its values name existing objects, give it allowExisting: true";
   return poolError(
     "pool-exhausted",
     pool,
-    `pool ${pool.name} (${pool.version}) is exhausted: no value is free for service ${service} (${counts})`,
-    `enlarge pool ${pool.name}, or free a value in an earlier plan`,
+    `pool ${pool.name} (${pool.version}) is exhausted: no value is free for service ${service} (${counts}${example})`,
+    `enlarge pool ${pool.name}, or free a value in an earlier plan${allow}`,
   );
 }
 

@@ -59,11 +59,16 @@ const found = new WeakMap<DesiredDevice["items"], Map<string, readonly Omit<Use,
 const owners = new WeakMap<DesiredDevice["links"], ReadonlyMap<string, string | undefined>>();
 
 /** Needs items and links that do not change any more. */
-export function usesOn({ name, items, links }: UsingDevice, paths: readonly string[]): readonly Use[] {
+export function usesOn(device: UsingDevice, paths: readonly string[]): readonly Use[] {
+  const { name, items } = device;
   const byPath = getOrCreate(found, items, () => new Map());
   return paths
     .flatMap((path) => getOrCreate(byPath, path, () => matches(items, patternOf(path))))
-    .map((use) => ({ ...use, device: name, owner: getOrCreate(owners, links, () => soleOwners(links)).get(use.path) }));
+    .map((use) => ({ ...use, device: name, owner: ownerOf(device, use.path) }));
+}
+
+export function ownerOf({ links }: UsingDevice, path: string): Use["owner"] {
+  return getOrCreate(owners, links, () => soleOwners(links)).get(path);
 }
 
 /** Those that concern the pool. A pool of single addresses inside a subnet numbers its hosts, so there only the address counts. */
@@ -84,15 +89,26 @@ function soleOwners(links: DesiredDevice["links"]): ReadonlyMap<string, string |
 }
 
 function matches(items: DesiredDevice["items"], pattern: PathPattern): readonly Omit<Use, "device" | "owner">[] {
+  return valuesAt(items, pattern).flatMap(({ text, item }) => spansOf(text, item, items));
+}
+
+export function valuesAt(
+  items: DesiredDevice["items"],
+  pattern: PathPattern,
+): readonly { readonly text: string; readonly item: Item }[] {
   // Few items pass this test, which costs far less than reading their paths. The last name may be that of a key.
   const names = pattern.map(({ name }) => name).reverse();
   return [...items.values()].flatMap(({ item }) => {
     const text = isConfigured(item) && names.every((name) => item.path.includes(name)) ? valueIn(item, pattern) : "";
-    return text === undefined || text === "" ? [] : spansOf(text, item, items);
+    return text === undefined || text === "" ? [] : { text, item };
   });
 }
 
-function spansOf(text: string, item: Item, items: DesiredDevice["items"]): readonly Omit<Use, "device" | "owner">[] {
+export function spansOf(
+  text: string,
+  item: Item,
+  items: DesiredDevice["items"],
+): readonly Omit<Use, "device" | "owner">[] {
   const { path } = item;
   const keys = "value" in item ? undefined : keysOf(segmentsOf(path).at(-1));
   const isAddress = parseAddress(text.replace(/%.*/u, "")) !== undefined;

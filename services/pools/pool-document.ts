@@ -24,7 +24,7 @@ export function poolDefinition(value: PositionedValue, data: PoolData): Result<D
     ...emptyDefinition(value),
     name: POOL_PREFIX + data.name,
     version: versionOf(extent),
-    pool: { name: data.name, extent, space: data.space, inUse, position },
+    pool: { name: data.name, extent, space: data.space, inUse, allowExisting: data.allowExisting, position },
   }));
 }
 

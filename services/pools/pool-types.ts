@@ -11,6 +11,8 @@ export interface Pool {
   /** Pools of different spaces may overlap. */
   readonly space: string | undefined;
   readonly inUse: readonly { readonly path: string; readonly position: SourcePosition }[];
+  /** It may give out a value that a target has. */
+  readonly allowExisting?: boolean | undefined;
   /** Of its `range` or `prefix`. */
   readonly position: SourcePosition;
 }

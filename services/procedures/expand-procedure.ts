@@ -17,10 +17,17 @@ import { clipped } from "../../plan/text/value-text.ts";
 import { type CheckSpec, durationSeconds } from "../documents/checks/check-spec.ts";
 import { someOf } from "../documents/find-definition.ts";
 import { deviceList } from "../documents/targets.ts";
-import type { Edit } from "../edits/edit.ts";
+import type { DeviceFile, Edit } from "../edits/edit.ts";
 import type { InventoryDevice } from "../inputs/inventory.ts";
 import type { StepFields } from "./procedure-schema.ts";
-import { type ProcedureDocument, procedureProblem, stepFiles, stepPosition } from "./read-procedure.ts";
+import {
+  type LoadPart,
+  type ProcedureDocument,
+  loadParts,
+  procedureProblem,
+  stepFiles,
+  stepPosition,
+} from "./read-procedure.ts";
 import { type TextFile, stepEdit } from "./step-edit.ts";
 
 export type StepChange =
@@ -36,6 +43,8 @@ interface Labelled {
 
 interface Checked {
   readonly checks?: readonly CheckSpec[] | undefined;
+  readonly expectLoss?: readonly string[] | undefined;
+  readonly expectGain?: readonly string[] | undefined;
 }
 
 export type ExpandedStep<Change> = Labelled &
@@ -146,15 +155,21 @@ interface RoundInputs extends ProcedureInputs {
 function expandStep(inputs: RoundInputs, index: number): Result<ExpandedStep<StepChange>> {
   const { document } = inputs;
   const step = document.steps[index] ?? {};
-  const { wait, confirm, revert, checks } = step;
+  const { wait, confirm, revert, checks, expectLoss, expectGain } = step;
+  const checked = { checks, ...(expectLoss && { expectLoss }), ...(expectGain && { expectGain }) };
   const place = formatPlace({ kind: "source", position: stepPosition(document, index) });
   const common = { label: step.name ?? clipped(summaryOf(step), LABEL_CHARACTERS), place };
   if (wait !== undefined) return ok({ ...common, kind: "wait", seconds: durationSeconds(wait) ?? 0 });
   if (confirm !== undefined) return ok({ ...common, kind: "confirm", text: confirm });
   if (revert !== undefined)
-    return ok({ ...common, kind: "revert", reverts: document.steps.findIndex(({ name }) => name === revert), checks });
+    return ok({
+      ...common,
+      kind: "revert",
+      reverts: document.steps.findIndex(({ name }) => name === revert),
+      ...checked,
+    });
   if (step.check === undefined)
-    return mapOk(changeOf(inputs, index), (change) => ({ ...common, kind: "change", change, checks }));
+    return mapOk(changeOf(inputs, index), (change) => ({ ...common, kind: "change", change, ...checked }));
   const { delay = CHECK_DEFAULTS.delay, settle = CHECK_DEFAULTS.settle, except, prefixes, tolerance } = step;
   const timing = { delaySeconds: durationSeconds(delay) ?? 0, settleSeconds: durationSeconds(settle) ?? 0 };
   const terms = { except, prefixes, tolerance, ...timing };
@@ -162,9 +177,11 @@ function expandStep(inputs: RoundInputs, index: number): Result<ExpandedStep<Ste
 }
 
 /** It has no value, which may be a secret. */
-function summaryOf({ put, load, set, delete: deletion, revert, wait, confirm }: StepFields): string {
+function summaryOf(step: StepFields): string {
+  const { put, load, set, delete: deletion, revert, wait, confirm } = step;
   if (put !== undefined) return `put ${[put].flat().join(", ")}`;
-  if (load !== undefined) return `load ${load.file ?? "text"}`;
+  const loaded = new Set(loadParts(step).map(({ file = "text" }) => file));
+  if (load !== undefined) return `load ${[...loaded].join(", ")}`;
   if (set !== undefined) return `set ${set.path}`;
   if (deletion !== undefined) return `delete ${deletion.path}`;
   if (revert !== undefined) return `revert ${revert}`;
@@ -187,12 +204,62 @@ function changeOf(inputs: RoundInputs, index: number): Result<StepChange> {
   const files = filesOf(inputs, index);
   if (files.kind === "error") return files;
   if (step.put !== undefined) return ok({ kind: "put", files: files.value, device: device?.id });
-  const action = (["set", "delete"] as const).find((each) => step[each] !== undefined) ?? "load";
-  const [file = { name: `text-of-step-${String(index + 1)}`, text: step.load?.text ?? "" }] = files.value;
-  const made = stepEdit(step, { device, file, position: stepPosition(document, index, action) });
+  if (step.load !== undefined) return loadOf(inputs, index);
+  return editOf(inputs, index, step, { path: [step.set === undefined ? "delete" : "set"] });
+}
+
+type EditChange = Extract<StepChange, { readonly kind: "edit" }>;
+
+/** Each part is a load of its own, until they are joined into one edit. */
+function loadOf(inputs: RoundInputs, index: number): Result<EditChange> {
+  const step = inputs.document.steps[index] ?? {};
+  const parts = loadParts(step);
+  const loads = allOk(
+    parts.map((part, at) => {
+      const textName = `text-of-step-${String(index + 1)}${at === 0 ? "" : `-${String(at + 1)}`}`;
+      const file = inputs.files.get(part.file ?? "") ?? { name: textName, text: part.text ?? "" };
+      return editOf(inputs, index, { load: { ...step.load, device: part.device } }, { path: part.path, file });
+    }),
+  );
+  if (loads.kind === "error") return loads;
+  const repeated = repeatedDevice(inputs, index, loads.value);
+  return repeated === undefined ? ok(loads.value.reduce(joinLoads)) : failure([repeated]);
+}
+
+function repeatedDevice(
+  { document, devices }: RoundInputs,
+  index: number,
+  loads: readonly EditChange[],
+): Diagnostic | undefined {
+  const taken = new Set<string>();
+  for (const [at, load] of loads.entries()) {
+    const twice = load.devices.find((id) => taken.has(id));
+    if (twice !== undefined) {
+      const message = `step ${String(index + 1)}: ${devices.find(({ id }) => id === twice)?.name ?? twice} is given two files`;
+      const position = stepPosition(document, index, "load", "also", at - 1, "device");
+      return procedureProblem("procedure-step", message, position, "all its configuration in one file");
+    }
+    for (const id of load.devices) taken.add(id);
+  }
+  return undefined;
+}
+
+function joinLoads(whole: EditChange, { devices, edit }: EditChange): EditChange {
+  if (whole.edit.kind !== "load" || edit.kind !== "load") throw new RangeError("only loads can be joined");
+  const also: readonly DeviceFile[] = [...(whole.edit.also ?? []), { devices, file: edit.file }];
+  return { kind: "edit", devices: [...whole.devices, ...devices], edit: { ...whole.edit, also } };
+}
+
+function editOf(
+  { document, device, devices }: RoundInputs,
+  index: number,
+  step: StepFields,
+  { path, file = { name: "", text: "" } }: Pick<LoadPart, "path"> & { readonly file?: TextFile },
+): Result<EditChange> {
+  const made = stepEdit(step, { device, file, position: stepPosition(document, index, ...path) });
   if (made.kind === "error") return made;
   const { target = device?.name ?? "", edit } = made.value;
-  const targets = findDevices([target], inputs.devices, stepPosition(document, index, action, "device"));
+  const targets = findDevices([target], devices, stepPosition(document, index, ...path, "device"));
   return mapOk(targets, (all) => ({ kind: "edit", devices: all.map(({ id }) => id), edit }));
 }
 

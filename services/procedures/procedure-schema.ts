@@ -1,7 +1,13 @@
 /** The fields of a `kind: procedure` document. */
 import { z } from "zod";
 import { DURATION_FORM, parseDuration } from "../../model/duration.ts";
-import { checkListSchema, countFields, durationSeconds } from "../documents/checks/check-spec.ts";
+import {
+  checkListSchema,
+  countFields,
+  durationSeconds,
+  expectGainSchema,
+  expectLossSchema,
+} from "../documents/checks/check-spec.ts";
 import { devicesSchema } from "../documents/targets.ts";
 
 const MAX_STEPS = 50;
@@ -16,10 +22,20 @@ const shortDuration = z.string(SHORT).refine((each) => durationSeconds(each) !==
 
 const device = text.optional().describe("A name or a selector. With `each`, the default is the present device.");
 
-const load = z.strictObject({
-  device,
+const loadedFile = {
   file: text.optional().describe("Relative to the procedure's file."),
   text: z.string().min(1).optional().describe("In place of `file`: the configuration itself."),
+};
+
+const load = z.strictObject({
+  device,
+  ...loadedFile,
+  also: z
+    .array(z.strictObject({ device: text.describe("A name or a selector."), ...loadedFile }))
+    .min(1)
+    .max(100)
+    .optional()
+    .describe("Further devices, each with its own file or text. They change in the same transaction."),
   replace: z.array(text).max(200).optional().describe("Subtrees in which all that the configuration lacks is deleted."),
 });
 
@@ -40,6 +56,12 @@ const step = z
     confirm: z.string().trim().min(1).max(200).optional().describe("What to do before `tenure plan continue`."),
     check: z.literal("state", "expected state").optional().describe("Compares with the state before the first step."),
     checks: checkListSchema.optional().describe("For a change: the health checks of its plan."),
+    expectLoss: expectLossSchema
+      .optional()
+      .describe("For a change: the prefixes, peers and ports whose loss is intended."),
+    expectGain: expectGainSchema
+      .optional()
+      .describe("For a change: the prefixes and peers of intended new advertisements."),
     delay: shortDuration.optional().describe("For `check`: the wait before the first read. Default: 45s."),
     settle: shortDuration.optional().describe("For `check`: the time that it has to pass. Default: 60s."),
     witnesses: z.array(text).min(1).max(20).optional().describe("For `check`: further devices to compare."),

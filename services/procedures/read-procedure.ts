@@ -54,11 +54,26 @@ export function stepPosition(
   return positionAt(source, ["steps", index, ...path]);
 }
 
+/** Some devices of a `load`, and their file or text. */
+export interface LoadPart extends Omit<NonNullable<StepFields["load"]>, "also" | "replace"> {
+  /** Within the step. */
+  readonly path: readonly (string | number)[];
+}
+
+export function loadParts({ load }: StepFields): readonly LoadPart[] {
+  if (load === undefined) return [];
+  const { device, file, text, also = [] } = load;
+  return [{ device, file, text, path: ["load"] }, ...also.map((part, at) => ({ ...part, path: ["load", "also", at] }))];
+}
+
 /** The files that one step names. */
 export function stepFiles(document: ProcedureDocument, index: number): readonly FileReference[] {
-  const { put = [], load } = document.steps[index] ?? {};
-  if (load?.file !== undefined) return [{ path: load.file, position: stepPosition(document, index, "load", "file") }];
-  return [put].flat().map((path, at) => ({ path, position: stepPosition(document, index, "put", at) }));
+  const step = document.steps[index] ?? {};
+  const put = [step.put ?? []].flat().map((path, at) => ({ path, position: stepPosition(document, index, "put", at) }));
+  const loaded = loadParts(step).flatMap(({ file, path }) =>
+    file === undefined ? [] : { path: file, position: stepPosition(document, index, ...path, "file") },
+  );
+  return [...put, ...loaded];
 }
 
 export function procedureFiles(document: ProcedureDocument): readonly FileReference[] {
@@ -85,7 +100,7 @@ function wholeErrors({ source, steps, each, checkEach }: ProcedureDocument): rea
 
 function stepErrors(document: ProcedureDocument, index: number): readonly Diagnostic[] {
   const step = document.steps[index] ?? {};
-  const problem = (message: string, path: readonly string[], expected?: string): Diagnostic =>
+  const problem = (message: string, path: StepError["path"], expected?: string): Diagnostic =>
     procedureProblem(
       "procedure-step",
       `step ${String(index + 1)}: ${message}`,
@@ -102,7 +117,7 @@ function stepErrors(document: ProcedureDocument, index: number): readonly Diagno
 
 interface StepError {
   readonly message: string;
-  readonly path: readonly string[];
+  readonly path: readonly (string | number)[];
   readonly expected?: string;
 }
 
@@ -111,8 +126,9 @@ function fieldErrors(step: StepFields, hasEach: boolean): readonly StepError[] {
   for (const field of CHECK_FIELDS)
     if (step[field] !== undefined && step.check === undefined)
       errors.push({ message: `${field} belongs to a step with check`, path: [field] });
-  if (step.checks !== undefined && !isChange(step) && step.revert === undefined)
-    errors.push({ message: "checks belongs to a change", path: ["checks"] });
+  for (const field of ["checks", "expectLoss", "expectGain"] as const)
+    if (step[field] !== undefined && !isChange(step) && step.revert === undefined)
+      errors.push({ message: `${field} belongs to a change`, path: [field] });
   for (const action of ["load", "set", "delete"] as const)
     if (step[action] !== undefined && step[action].device === undefined && !hasEach)
       errors.push({
@@ -120,8 +136,8 @@ function fieldErrors(step: StepFields, hasEach: boolean): readonly StepError[] {
         path: [action],
         expected: "device, or each in the procedure",
       });
-  if (step.load !== undefined && (step.load.file === undefined) === (step.load.text === undefined))
-    errors.push({ message: "load needs either file or text", path: ["load"] });
+  for (const { file, text, path } of loadParts(step))
+    if ((file === undefined) === (text === undefined)) errors.push({ message: "load needs either file or text", path });
   if (step.set?.value !== undefined && step.set.secretRef !== undefined)
     errors.push({ message: "set has both value and secretRef", path: ["set", "secretRef"] });
   if (step.set?.value === null) errors.push({ message: "value is empty", path: ["set", "value"] });

@@ -45,7 +45,7 @@ type ServiceClass =
   /** Also a new or repaired one. */
   | { readonly kind: "changed" };
 
-type Classifier = PutContext & Pick<RepairChoice, "isRepaired" | "repairs">;
+type Classifier = PutContext & Pick<RepairChoice, "isRepaired">;
 
 export async function chooseChanges(context: PutContext): Promise<PutChoice> {
   const { left, ...repairing } = await chooseRepairs(context);
@@ -95,8 +95,7 @@ async function classify(classifier: Classifier, next: SubmittedInstance, place: 
   // A rename may itself be what was reverted.
   const revert = isSame && !request.renames.has(name) ? undefined : await findRevert(classifier, name, place);
   if (revert !== undefined) return classifyReverted(classifier, next, place, revert);
-  const needsRepair = isRepaired(name) && !isSpared(classifier, previous);
-  if (!isSame || needsRepair || (await mayChange(present.desired, previous, previousName(classifier, name))))
+  if (!isSame || isRepaired(name) || (await mayChange(present.desired, previous, previousName(classifier, name))))
     return { kind: "changed" };
   return { kind: "unchanged", previous };
 }
@@ -165,15 +164,4 @@ async function chooseRemovals({ request, present, isRepaired }: Classifier, choi
 
 function revertNote(service: string, { decision }: RevertedPut): Difference {
   return { service, reason: "revert", decision };
-}
-
-/**
- * A directory without `repair`, as the CLI of 0.4.0 sends it, repairs only the services that are known to need it.
- * Compiling the others would plan the mappings of a newer release, which nobody asked for.
- */
-function isSpared({ request: { submission }, repairs }: Classifier, previous: ServiceState | undefined): boolean {
-  if (submission.repair !== undefined || submission.directories === undefined) return false;
-  // Without recorded inputs, only compiling shows a changed variable.
-  if (previous?.details?.inputs === undefined) return false;
-  return previous.targets.every((id) => repairs(previous.name, id) !== "always");
 }

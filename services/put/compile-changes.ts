@@ -1,15 +1,18 @@
 /** The second stage of a put: the next output of each chosen instance, with the previous output to compare it to. */
-import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
+import { type Diagnostic, type Result, failure, mapOk, ok } from "../../model/diagnostic.ts";
+import { storedLiterals } from "./stored-literals.ts";
 import type { CompileOptions } from "../compile/prepare-instances.ts";
 import { compileSubmission } from "../compile/submission-stages.ts";
 import type { DesiredState, DeviceId, ServiceState } from "../desired-state.ts";
 import { withOrigins } from "../documents/origins.ts";
 import type { Change, PutInstance } from "../ownership/propose.ts";
-import { Allocator } from "../pools/allocator.ts";
+import { Allocator, type ExistingValues } from "../pools/allocator.ts";
+import { type Allocated, avoidingExisting } from "../pools/existing-values.ts";
 import { type Holder, holdingsOf } from "../pools/holdings.ts";
 import { shrinkErrors } from "../pools/pool-rules.ts";
 import { waitingDevices } from "../resources/conditions.ts";
 import type { PutChoice } from "./choose-changes.ts";
+import { isStillLimited, withMarks } from "./guard-marks.ts";
 import { narrowState } from "./narrow-state.ts";
 import { withPreviousOutput } from "./previous-output.ts";
 import { PreviousPuts } from "./previous-puts.ts";
@@ -45,17 +48,13 @@ interface Reach {
 export async function compileChanges(context: PutContext, choice: PutChoice): Promise<Result<CompiledPut>> {
   const reach = await reachOf(context, choice);
   const { state } = reach;
-  const shared = await compileOptions(context, choice, reach);
-  const previousPuts = new PreviousPuts(context, state, shared);
-  const retriable = [...reach.waiting.map(({ name }) => name), ...(context.request.submission.retry ?? [])];
-  const options = { ...shared, previous: await previousPuts.resources([...reach.names, ...retriable]) };
-
-  const next = await nextOutput(context, choice, { ...options, alongside: removalsFor(context, choice, reach.names) });
+  const next = await avoidingExisting(state.devices, (existing) => compileNext(context, choice, reach, existing));
   if (next.kind === "error") return next;
-  const compared = await withPreviousOutput(next.value, { context, choice, state, options, previousPuts });
+  const { options, previousPuts } = next.value;
+  const compared = await withPreviousOutput(next.value.outputs, { context, choice, state, options, previousPuts });
   if (compared.kind === "error") return compared;
 
-  const outputs = compared.value;
+  const outputs = compared.value.map((each) => withMarks(context, each));
   const submitted = [...outputs, ...choice.restated];
   const submittedNames = submitted.map(({ name }) => name);
   const removals = removalsFor(context, choice, submittedNames);
@@ -65,6 +64,25 @@ export async function compileChanges(context: PutContext, choice: PutChoice): Pr
 
   const errors = await shrunkPools(context, options.allocator, changes);
   return errors.length > 0 ? failure(errors) : ok({ context, choice, state, outputs, retried, changes });
+}
+
+interface Next extends Allocated {
+  readonly options: CompileOptions;
+  readonly previousPuts: PreviousPuts;
+}
+
+async function compileNext(
+  context: PutContext,
+  choice: PutChoice,
+  reach: Reach,
+  existing: ExistingValues,
+): Promise<Result<Next>> {
+  const shared = await compileOptions(context, choice, reach, existing);
+  const previousPuts = new PreviousPuts(context, reach.state, shared);
+  const retriable = [...reach.waiting.map(({ name }) => name), ...(context.request.submission.retry ?? [])];
+  const options = { ...shared, previous: await previousPuts.resources([...reach.names, ...retriable]) };
+  const next = await nextOutput(context, choice, { ...options, alongside: removalsFor(context, choice, reach.names) });
+  return mapOk(next, (outputs) => ({ outputs, allocator: options.allocator, options, previousPuts }));
 }
 
 async function reachOf(context: PutContext, choice: PutChoice): Promise<Reach> {
@@ -85,7 +103,12 @@ async function reachOf(context: PutContext, choice: PutChoice): Promise<Reach> {
   return { names, devices, waiting, state };
 }
 
-async function compileOptions(context: PutContext, choice: PutChoice, reach: Reach): Promise<CompileOptions> {
+async function compileOptions(
+  context: PutContext,
+  choice: PutChoice,
+  reach: Reach,
+  existing: ExistingValues,
+): Promise<CompileOptions> {
   const { request, present, previous } = context;
   const options = {
     ...(await vendorDocuments(context, choice.compiled)),
@@ -93,6 +116,7 @@ async function compileOptions(context: PutContext, choice: PutChoice, reach: Rea
     canonicalText: present.canonicalText,
     breathe: present.breathe,
     repairs: choice.repairs,
+    limitsSecretRefs: (service: string) => isStillLimited(context, service),
     services: reach.state.services,
   };
   const pools = await present.pools?.({
@@ -102,7 +126,7 @@ async function compileOptions(context: PutContext, choice: PutChoice, reach: Rea
   });
   if (pools === undefined) return options;
   const services = await holdersAfterSplits(previous, choice.compiled, options, pools.pools);
-  return { ...options, allocator: new Allocator({ ...pools, services }) };
+  return { ...options, allocator: new Allocator({ ...pools, services, existing }) };
 }
 
 /** With the inputs and the origin that the next put of each instance is compared with. */
@@ -114,7 +138,8 @@ async function nextOutput(
   const prepared = compiled.map((each) => each.prepared);
   const written = compiled.map((each) => each.written);
   const definitions = [...nextInputs.definitions.values()];
-  const outputs = await compileSubmission(prepared, options, { written, definitions });
+  const literalTests = storedLiterals(prepared, request, previous);
+  const outputs = await compileSubmission(prepared, { ...options, literalTests }, { written, definitions });
   if (outputs.kind === "error") return outputs;
   const errors = outputs.value.flatMap((put) => formatErrors(put, previous.get(put.name)));
   return errors.length > 0 ? failure(errors) : ok(withOrigins(request.submission, outputs.value, previous));

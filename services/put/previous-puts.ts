@@ -67,6 +67,7 @@ export class PreviousPuts {
           const target = options.targetOf(name);
           return target && { ...target, budget };
         },
+        limitsSecretRefs: () => service.details?.limitsSecretRefs === true,
         allocator: new Allocator({ pools: options.allocator?.pools ?? new Map(), services: [service] }),
         metadataOf: ({ id, metadata }) => recordedMetadata(metadata, recorded.get(id)),
       },

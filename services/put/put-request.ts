@@ -17,6 +17,8 @@ export interface PutRequest {
   readonly pruned: readonly string[];
   /** Devices that could not be read, and so get no repair. */
   readonly unread?: ReadonlySet<DeviceId>;
+  /** A browser without users asks. */
+  readonly limitsSecretRefs?: boolean | undefined;
 }
 
 export interface SubmissionOptions extends SubmittedFiles {
@@ -28,6 +30,15 @@ export interface SubmissionOptions extends SubmittedFiles {
   readonly retry?: readonly string[] | undefined;
   /** The services whose previous documents are submitted again. */
   readonly refresh?: readonly string[] | undefined;
+  /** Its documents are edited copies of stored ones, and no user's files. */
+  readonly isUnfiled?: boolean | undefined;
+  /** Its new and changed services get the marks of `withMarks`. Absent in the submissions of releases before 0.31. */
+  readonly isGuarded?: true | undefined;
+}
+
+/** For a user's documents that are not stored as a submission. */
+export function guardedRequest(request: PutRequest): PutRequest {
+  return { ...request, submission: { ...request.submission, isGuarded: true } };
 }
 
 /** A request that repairs its instances, and neither renames nor removes a service. */

@@ -38,15 +38,19 @@ export async function compilePut(request: PutRequest, present: PresentState): Pr
   return wider === undefined ? compiled : compileChanges(context, wider);
 }
 
-/** The second half of `put`. */
-export async function proposePut(compiled: CompiledPut): Promise<Result<ProposedPut>> {
-  const narrow = await proposeIn(compiled.state, compiled);
+/** The second half of `put`. The new peers of the `guarded` services need policies. */
+export async function proposePut(compiled: CompiledPut, guarded?: ReadonlySet<string>): Promise<Result<ProposedPut>> {
+  const narrow = await proposeIn(compiled.state, compiled, guarded);
   if (narrow.kind === "error") return narrow;
   const wider = await stateForStatuses(compiled.context.present.desired, compiled.state, narrow.value.proposal);
-  return wider === undefined ? narrow : proposeIn(wider, compiled);
+  return wider === undefined ? narrow : proposeIn(wider, compiled, guarded);
 }
 
-async function proposeIn(state: DesiredState, compiled: CompiledPut): Promise<Result<ProposedPut>> {
+async function proposeIn(
+  state: DesiredState,
+  compiled: CompiledPut,
+  guarded: ReadonlySet<string> | undefined,
+): Promise<Result<ProposedPut>> {
   const { context, choice, changes, retried } = compiled;
   const { request, present } = context;
   const schemas = await present.schemasOf(state);
@@ -57,6 +61,7 @@ async function proposeIn(state: DesiredState, compiled: CompiledPut): Promise<Re
     linksElsewhere: await linksElsewhere(present.desired, state, changes),
     configuration: present.configuration ?? "known",
     accessOf: present.accessOf,
+    guarded,
   };
   const propose = (some: readonly Change[]): Promise<Result<Proposal>> =>
     withPauses(proposeInSteps(state, schemas, some, request.writes, options), present.breathe);

@@ -7,6 +7,7 @@ import type { OutdatedReason } from "../inputs/outdated-reason.ts";
 import { type PresentInputs, outdatedReasons, presentInputs } from "../inputs/outdated.ts";
 import type { Change, PutInstance } from "../ownership/propose.ts";
 import { waitingDevices } from "../resources/conditions.ts";
+import { UNFILTERED_PEER } from "../resources/unfiltered-peers.ts";
 import type { PresentState } from "./present-state.ts";
 import { previousDocument } from "./previous-document.ts";
 import type { PutContext } from "./put-context.ts";
@@ -113,14 +114,16 @@ async function retry(
   return options.allocator?.record(retried) ?? retried;
 }
 
-/** A retried service also keeps waiting if its result does not read back as its document. */
+/** A retried service also keeps waiting if its result does not read back as its document, or has an unfiltered peer. */
 export function withoutRefusedRetries(
   changes: readonly Change[],
   retried: readonly PutInstance[],
   result: Result<unknown>,
 ): readonly Change[] {
   if (result.kind === "ok") return changes;
-  const places = result.diagnostics.flatMap(({ code, places }) => (code === "ReadBackDiffers" ? places : []));
+  const places = result.diagnostics.flatMap(({ code, places }) =>
+    code === "ReadBackDiffers" || code === UNFILTERED_PEER ? places : [],
+  );
   const sources = new Set(places.flatMap((place) => (place.kind === "source" ? place.position.source : [])));
   const isRefused = ({ edits }: PutInstance): boolean =>
     [...(edits?.values() ?? [])].flat().some(({ resource }) => sources.has(resource.rule.position.source));

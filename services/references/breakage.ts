@@ -1,4 +1,5 @@
 /** What a loss breaks, and the words for it. */
+import { type CodedText, coded } from "../../model/coded-text.ts";
 import { grouped } from "../../model/grouped.ts";
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import type { MissingTarget } from "../../plan/cli/references.ts";
@@ -48,15 +49,16 @@ export function entryTarget(definition: readonly InstancePath[], label: string):
 }
 
 /** One sentence for each kind of target. */
-export function unknownUses(unknown: Breakage["unknown"]): { readonly kind: string; readonly message: string }[] {
+export function unknownUses(unknown: Breakage["unknown"]): (CodedText & { readonly kind: string })[] {
   return Array.from(
     grouped(unknown, ({ target }) => target.kind),
     ([kind, all]) => {
-      const labels = namesText(all.map(({ target }) => target.label));
+      const labels = all.map(({ target }) => target.label);
       const causes = [...new Set(all.flatMap((each) => each.causes))];
       const more = causes.length > MAX_CAUSES ? [`and ${String(causes.length - MAX_CAUSES)} more`] : [];
       const shown = [...causes.slice(0, MAX_CAUSES), ...more].join("; ");
-      return { kind, message: `the list of what uses ${labels} may be incomplete: ${shown}` };
+      const message = `the list of what uses ${namesText(labels)} may be incomplete: ${shown}`;
+      return { kind, ...coded("unknown-uses", [labels, causes.length], message) };
     },
   );
 }

@@ -1,4 +1,5 @@
 /** What a change to a CLI device takes from its interfaces, VLANs and routes, in the words used for other devices. */
+import { type CodedText, coded, furtherTexts, meaningOf } from "../../model/coded-text.ts";
 import { numbersText } from "../../codec/cli/number-set.ts";
 import { DEFAULT_VRF } from "../../plan/cli/access/session-route.ts";
 import { type PlacedLine, pathOf } from "../../plan/cli/placed-lines.ts";
@@ -18,8 +19,8 @@ import {
 import { type RoleMatch, matchedLines } from "../../plan/cli/roles/role-index.ts";
 import type { Role } from "../../plan/device/profile/cli-roles.ts";
 import type { Effect } from "../../resources/effects/find-effects.ts";
-import { vlanEffects } from "../../resources/effects/interface-effects.ts";
-import { type Statement, asStatement, factKey, lostMember, removal } from "../../resources/effects/statements.ts";
+import { lostAddress, lostSwitchport, vlanEffects } from "../../resources/effects/interface-effects.ts";
+import { type Statement, factKey, lostMember, removal } from "../../resources/effects/statements.ts";
 import { labelOf, missing, replaced, shutdown, when } from "../../resources/effects/wording.ts";
 import { ALL_VLANS } from "../../resources/kinds/interface.ts";
 
@@ -55,10 +56,10 @@ export function besideLineEffects(ofKinds: readonly Effect[], ofLines: readonly 
 
 function effects(
   kind: Effect["kind"],
-  messages: readonly (string | Statement)[],
+  statements: readonly Statement[],
   lines: readonly PlacedLine[],
 ): readonly Effect[] {
-  return messages.map((message) => ({ kind, ...asStatement(message), paths: lines.map(pathOf) }));
+  return statements.map((statement) => ({ kind, ...statement, paths: lines.map(pathOf) }));
 }
 
 /** `regrouped` has the changed trunk groups of VLANs, which affect trunks whose own lines stay. */
@@ -67,18 +68,20 @@ function portEffects(change: NetworkChange, port: Block, regrouped: readonly Pla
   const next = change.after.ports.get(name);
   if (next === undefined) return effects("Interface", [removal(labelOf("Interface", { name }))], [port.line]);
   if (next.line.node === port.line.node && regrouped.length === 0) return [];
-  const by = (role: Role, messages: readonly (string | Statement)[]): readonly Effect[] =>
-    effects("Interface", messages, change.changedInPort(name, role));
-  const lost = (role: Role, text: (match: RoleMatch) => string): readonly Effect[] =>
-    by(role, missing(port.all(role).map(text), next.all(role).map(text)));
+  const by = (role: Role, statements: readonly Statement[]): readonly Effect[] =>
+    effects("Interface", statements, change.changedInPort(name, role));
+  const lost = (role: Role, text: (match: RoleMatch) => CodedText): readonly Effect[] =>
+    by(role, furtherTexts(port.all(role).map(text), next.all(role).map(text)));
   const switching = [...change.changedInPort(name, "routed", ...SWITCHING_ROLES), ...regrouped];
   return [
     ...by("shutdown", stateMessages(change.before, port, next)),
     ...by("vrf", port.has("address") ? replaced(name, "VRF", vrfOf(port), vrfOf(next)) : []),
-    ...lost("address", (match) => `${name} loses address ${prefixOf(match) ?? match.value}`),
+    ...lost("address", (match) => lostAddress(name, prefixOf(match) ?? match.value)),
     ...by("member", leavingStatements(change.before, port, next)),
     ...by("member", joiningMessages(change, port, next)),
-    ...lost("vni", ({ value, groups: { vni = "" } }) => `VLAN ${value} loses VNI ${vni}`),
+    ...lost("vni", ({ value, groups: { vni = "" } }) =>
+      coded("lost-vni", [`VLAN ${value}`, vni], `VLAN ${value} loses VNI ${vni}`),
+    ),
     ...(switching.length === 0 ? [] : effects("Interface", switchingMessages(change, port, next), switching)),
   ];
 }
@@ -98,7 +101,7 @@ function leavingStatements(before: Network, port: Block, next: Block): readonly 
 }
 
 /** A new member carries only the VLANs of its bundle, even if its own lines allow more. */
-function joiningMessages({ before, after }: NetworkChange, port: Block, next: Block): readonly string[] {
+function joiningMessages({ before, after }: NetworkChange, port: Block, next: Block): readonly CodedText[] {
   const id = next.value("member");
   if (id === undefined || port.has("member")) return [];
   const bundle = findBundle(after, id);
@@ -109,20 +112,22 @@ function joiningMessages({ before, after }: NetworkChange, port: Block, next: Bl
   return missing(carried, kept).length === 0 ? [] : vlanEffects(port.name, carried, kept);
 }
 
-function stateMessages(before: Network, port: Block, next: Block): readonly string[] {
+function stateMessages(before: Network, port: Block, next: Block): readonly CodedText[] {
   const messages = shutdown(port.name, !port.has("shutdown"), !next.has("shutdown"));
   if (!next.has("shutdown") || !mayTrunk(port) || port.has("member")) return messages;
   const vlans = vlansOf(before, port);
   const carried = vlans.length === ALL_VLANS.length ? "all VLANs" : `VLANs ${numbersText(vlans)}`;
-  return messages.map((message) => `${message}; it carried ${carried}`);
+  return messages.map(({ code, values, message }) =>
+    coded(code, [...values, numbersText(vlans)], `${message}; it carried ${carried}`),
+  );
 }
 
 /** A bundle speaks for its members. A port with default settings is taken to be unused. */
-function switchingMessages({ before, after }: NetworkChange, port: Block, next: Block): readonly string[] {
+function switchingMessages({ before, after }: NetworkChange, port: Block, next: Block): readonly CodedText[] {
   const { name } = port;
   if (port.has("member") && next.has("member")) return [];
   const isUsed = modeOf(port) !== undefined && port.has(...SWITCHING_ROLES);
-  if (modeOf(next) === undefined) return when(isUsed, `${name} is no longer a switchport`);
+  if (modeOf(next) === undefined) return when(isUsed, lostSwitchport(name));
   // A new VLAN in a trunk group is no loss to the other trunks.
   const isNew = (vlan: number): boolean => !before.vlans.has(String(vlan)) && after.vlans.has(String(vlan));
   const kept = new Set(vlansOf(after, next));
@@ -137,10 +142,11 @@ function switchingMessages({ before, after }: NetworkChange, port: Block, next: 
 }
 
 /** `modeOf` takes a port without any trunk line for an access port, but with DTP its neighbor can make it a trunk. */
-function modeMessages(after: Network, port: Block, next: Block): readonly string[] {
+function modeMessages(after: Network, port: Block, next: Block): readonly CodedText[] {
   const negotiates = after.defines("negotiatedTrunk") && !next.has("mode", "negotiatedTrunk");
+  const message = `${port.name} no longer has a switchport mode, so it may negotiate a trunk that carries all VLANs`;
   if (negotiates && (modeOf(port) === "trunk" || port.has("mode")))
-    return [`${port.name} no longer has a switchport mode, so it may negotiate a trunk that carries all VLANs`];
+    return [coded("negotiated-trunk", [port.name], message)];
   return replaced(port.name, "mode", modeOf(port), modeOf(next));
 }
 
@@ -162,16 +168,17 @@ function regionEffects(change: NetworkChange): readonly Effect[] {
   const lines = change.changed((side) => matchedLines(side.all("mstRegion")));
   const message =
     "the MST region changes; with MST, the tree reconverges, and switches without this change are in another region";
-  return effects("VLAN", when(lines.length > 0, message), lines);
+  return effects("VLAN", when(lines.length > 0, coded("changed-mst-region", [], message)), lines);
 }
 
 function routeEffects({ before, after }: NetworkChange): readonly Effect[] {
-  const kept = new Set(after.routes.map(lossText));
-  const lost = before.routes.filter((route) => !kept.has(lossText(route)));
+  const kept = new Set(after.routes.map(lossText).map(meaningOf));
+  const lost = before.routes.filter((route) => !kept.has(meaningOf(lossText(route))));
   return lost.flatMap((route) => effects("StaticRoute", [lossText(route)], [route.line]));
 }
 
-function lossText(route: StaticRoute): string {
+function lossText(route: StaticRoute): CodedText {
   const table = route.vrf === DEFAULT_VRF ? "" : ` in VRF ${route.vrf}`;
-  return `route ${route.prefix}${table} loses next hop ${nextHopOf(route)}`;
+  const hop = nextHopOf(route);
+  return coded("lost-route", [route.prefix, route.vrf, hop], `route ${route.prefix}${table} loses next hop ${hop}`);
 }

@@ -1,4 +1,5 @@
 /** What references mean for a plan: the users that its deletions leave behind, and the order of its operations. */
+import { coded } from "../../model/coded-text.ts";
 import { getOrCreate, groupBy } from "../../model/grouped.ts";
 import { sortNaturally } from "../../model/natural-order.ts";
 import { type InstancePath, formatInstancePath, holderOf } from "../../model/path.ts";
@@ -39,7 +40,7 @@ export function withReferenceEffects(
   const toLines = references.filter(({ target }) => target.isLine === true);
   const ofRemovedLines = removalEffects(toLines, context.ownersIn);
   const reported = pathsIn(ofRemovedLines);
-  // Such as "peer 192.0.2.1 changes its export filter". `distinctEffects` merges the removals themselves.
+  // Such as "routing policy OUT changes". `distinctEffects` merges the removals themselves.
   const isRestated = ({ fact, paths }: Effect): boolean =>
     fact?.code !== "removed" && paths.length > 0 && paths.every((path) => reported.at(path).length > 0);
   return [
@@ -65,7 +66,8 @@ function removalEffects(references: readonly BrokenReference[], ownersIn: Owners
     // Lines keep the order of the configuration.
     const ordered = target.isLine === true ? users : sortNaturally(users, ([user]) => user);
     const texts = ordered.map(([user, services]) => withServices(user, [...services]));
-    const statement = removalWhileUsed(target.label, namesText(texts, MAX_USERS));
+    const labels = ordered.map(([user]) => user);
+    const statement = removalWhileUsed(target.label, labels, namesText(texts, MAX_USERS));
     return { kind: target.kind, ...statement, paths: target.definition, isBrokenReference: true };
   });
 }
@@ -91,7 +93,8 @@ function absenceEffect({ name, users }: MissingTarget, ownersIn: Owners): Effect
     block === undefined
       ? `${name} does not exist, but is used by ${named}`
       : `no ${block} has ${JSON.stringify(line)}, which is needed by ${named}`;
-  return { kind: "reference", message, paths: users.map(pathOf), isBrokenReference: true };
+  const text = coded("missing-target", [name, users.map(quotedLine)], message);
+  return { kind: "reference", ...text, paths: users.map(pathOf), isBrokenReference: true };
 }
 
 function withServices(user: string, services: readonly string[]): string {

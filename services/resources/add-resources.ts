@@ -19,13 +19,15 @@ import type { ExpandedResource, ResourceEdit } from "./resource-edit.ts";
 import { replacedCommunities } from "./restricted-communities.ts";
 import { storedBridges } from "./stated-bridges.ts";
 import { withTargetWarnings } from "./target-differences.ts";
-import { resourceError } from "./resource-yields.ts";
+import { fieldError } from "./resource-spec.ts";
+import { type MappedResource, resourceError } from "./resource-yields.ts";
 import {
   type CompileOptions,
   type InstanceTarget,
   type PreparedInstance,
   type ResourceOptions,
   targetFor,
+  withKeeperOf,
 } from "../compile/prepare-instances.ts";
 import { providerConfigNames } from "./provider-config.ts";
 import { inChain } from "../nested/chain.ts";
@@ -38,6 +40,8 @@ interface InstanceOnDevice {
   readonly yields: readonly Yield[];
   readonly edits: readonly ResourceEdit[];
   readonly record: DeviceResources;
+  /** By the name of the device. */
+  readonly unaskedWaits: readonly [string, readonly Diagnostic[]];
 }
 
 export async function addResources(
@@ -107,8 +111,9 @@ async function compileDevice(
   resources: readonly ExpandedResource[],
   changes: readonly Change[],
   target: InstanceTarget,
-  { providerConfigs = new Map(), keptConfigs, inputLog, previous: lastPuts, repairs, services }: ResourceOptions,
+  options: ResourceOptions,
 ): Promise<Result<readonly InstanceOnDevice[]>> {
+  const { providerConfigs = new Map(), keptConfigs, inputLog, previous: lastPuts, repairs, services } = options;
   const { id: device, schema, readRules, desired = { items: new Map(), links: [] } } = target;
   const family = familyFor(schema, readRules) ?? GENERIC_FAMILY;
   const unmappable = family === GENERIC_FAMILY ? resources.find(({ rule }) => rule.kind !== NATIVE) : undefined;
@@ -144,12 +149,25 @@ async function compileDevice(
     };
     const ready = waits ? [] : parts;
     const edits = ready.flatMap(({ edit, yields }) => (edit ? { ...edit, yields } : []));
-    const sealed = await sealYields(distinctYields(ready.flatMap(({ yields }) => yields)), target);
+    const sealed = await sealYields(
+      distinctYields(ready.flatMap(({ yields }) => yields)),
+      withKeeperOf(service, target, options),
+    );
     const refusals = sealed.kind === "ok" ? replacedCommunities(ready, sealed.value, desired, isRepaired(service)) : [];
     if (refusals.length > 0) return failure(refusals);
-    results.push(mapOk(sealed, (yields) => ({ service, yields, edits, record })));
+    const unaskedWaits = [target.device, parts.flatMap(waitErrors)] as const;
+    results.push(mapOk(sealed, (yields) => ({ service, yields, edits, record, unaskedWaits })));
   }
   return allOk(results);
+}
+
+function waitErrors({ resource, preconditions }: MappedResource): readonly Diagnostic[] {
+  const remedy =
+    "correct the name, or put the missing configuration too. To send it with a later put, add wait: true beside spec";
+  return (resource.rule.wait === true ? [] : preconditions).map(({ field, position, message }) => ({
+    ...fieldError("FailedPrecondition", field, position, message),
+    remedy,
+  }));
 }
 
 function noFamily(resource: ExpandedResource): Result<never> {
@@ -180,5 +198,6 @@ function withResources(put: PutInstance, devices: readonly InstanceOnDevice[]): 
   } of devices)
     yields.set(device, waitingOn.has(device) ? [] : [...(yields.get(device) ?? []), ...own]);
   const edits = withTargetWarnings(new Map(devices.map((each) => [each.record.device, each.edits])));
-  return { ...put, yields, edits, waitingOn, details: { ...put.details, resources } };
+  const unaskedWaits = mergedDiagnostics(devices.map((each) => each.unaskedWaits));
+  return { ...put, yields, edits, waitingOn, unaskedWaits, details: { ...put.details, resources } };
 }

@@ -93,7 +93,11 @@ export class Starts {
     });
     return {
       ...{ present, dropped, origin, unlisted, isRepair, earlierItems: new Map(earlierItems) },
-      before: { spec: present?.spec, ...(present?.reason !== undefined && { reason: present.reason }) },
+      before: {
+        spec: present?.spec,
+        ...(present?.session && { session: present.session }),
+        ...(present?.reason !== undefined && { reason: present.reason }),
+      },
       previous: recorded.some((each) => isSameSpec(each.spec, spec))
         ? spec
         : withoutMovedFields(changed[0], spec, next),

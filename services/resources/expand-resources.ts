@@ -146,11 +146,11 @@ function checked(
       rule.exclusive === true
         ? replaceableLists(kind).filter((field) => valuesAt(roundedData(source), field).length > 0)
         : undefined,
-    summary: summaryOf(rule.kind, kind, spec),
+    summary: summaryOf(rule, kind, spec),
   }));
 }
 
-function summaryOf(name: string, kind: Kind, spec: unknown): ResourceSummary {
+function summaryOf({ kind: name, allRoutes }: ResourceRule, kind: Kind, spec: unknown): ResourceSummary {
   const bridge = kind.statedBridge?.(spec);
-  return { kind: name, ...kind.identify(spec), ...(bridge && { bridge }) };
+  return { kind: name, ...kind.identify(spec), ...(bridge && { bridge }), ...(allRoutes && { allRoutes }) };
 }

@@ -13,10 +13,11 @@ import { type Effect, findEffects } from "../../resources/effects/find-effects.t
 import { managementObjects } from "../../resources/effects/management-objects.ts";
 import { missingActionPaths } from "../../resources/effects/missing-actions.ts";
 import { filterChanges } from "../filters/filter-changes.ts";
-import { comparedPaths, filterEffects, rewriteGaps, withoutVagueEffects } from "../filters/filter-effects.ts";
+import { comparedPaths, filterEffects, rewriteGaps } from "../filters/filter-effects.ts";
 import { besideLineEffects, lineEffects } from "../references/line-effects.ts";
 import { type ReferenceContext, objectDependencies, withReferenceEffects } from "../references/reference-effects.ts";
 import { familyFor } from "./device-family.ts";
+import { outageEffects } from "./outage-effects.ts";
 import { leftoverUserEffects } from "./running-parts.ts";
 import { uncomputedModelEffects } from "./uncomputed-effects.ts";
 
@@ -38,14 +39,13 @@ export function changeReader(
     const context = { trees: { before, after }, change, softReferences, roles, ownersIn };
     const ofLines = roles ? lineEffects(new NetworkChange(roles, before, after)) : [];
     const filters = filterChanges(profile, before, after, change);
-    const ofKinds = change
-      ? withoutVagueEffects([...findEffects(change), ...leftoverUserEffects(change)], filters)
-      : [];
+    const ofKinds = change ? [...findEffects(change), ...leftoverUserEffects(change)] : [];
     // The lines of a CLI device have their own order and their own management guard.
     const guarded = dialectOf(before.schema) ? undefined : change;
-    const ofObjects = distinctEffects(
-      withReferenceEffects(roles ? besideLineEffects(ofKinds, ofLines) : ofKinds, ofLines, context),
-    );
+    const ofObjects = distinctEffects([
+      ...withReferenceEffects(roles ? besideLineEffects(ofKinds, ofLines) : ofKinds, ofLines, context),
+      ...outageEffects(before, after, roles?.shutdown !== undefined),
+    ]);
     const uncomputed: ChangeMeaning["uncomputed"] = (operations) => {
       const compared = comparedPaths(filters);
       if (!dialectOf(before.schema))

@@ -13,6 +13,7 @@ import {
   sourceError,
 } from "../../model/diagnostic.ts";
 import { FAMILIES, KINDS } from "../../resources/families.ts";
+import { PEER_KINDS } from "../../resources/kinds/bgp.ts";
 import { NATIVE } from "../../resources/kinds/native.ts";
 import { providerConfigSchema, resourceSchema } from "../documents/document-schema.ts";
 import { readIntents, withoutIntents } from "../documents/intents.ts";
@@ -31,7 +32,7 @@ export const CONFIG_PREFIX = "config.";
 
 export function resourceRuleOf(
   value: PositionedValue,
-  data: Pick<z.output<typeof resourceSchema>, "kind" | "for" | "when" | "exclusive">,
+  data: Pick<z.output<typeof resourceSchema>, "kind" | "for" | "when" | "exclusive" | "allRoutes" | "wait">,
 ): Result<ResourceRule> {
   const kind = KINDS.get(data.kind);
   if (kind === undefined) return failure([unknownKind(data.kind, positionAt(value, ["kind"]))]);
@@ -49,6 +50,10 @@ export function resourceRuleOf(
       ),
     ]);
   }
+  if (data.allRoutes !== undefined && !PEER_KINDS.has(data.kind)) {
+    const message = `allRoutes applies only to ${[...PEER_KINDS].join(" and ")}`;
+    errors.push(sourceError("document-field", message, positionAt(value, ["allRoutes"])));
+  }
   const native = valueAt(value, ["native"]);
   if (native !== undefined && data.kind === NATIVE)
     errors.push(sourceError("document-field", "a Native resource has its settings in spec.subtrees", native.position));
@@ -64,6 +69,8 @@ export function resourceRuleOf(
     notation,
     providerConfigRef: valueAt(value, ["providerConfigRef"]),
     ...(data.exclusive !== undefined && { exclusive: data.exclusive }),
+    ...(data.allRoutes === true && { allRoutes: true }),
+    ...(data.wait === true && { wait: true }),
     ...roundsOf(data, value, []),
   });
 }
@@ -99,6 +106,8 @@ export function resourceInstance(
       ...(data.for !== undefined && { for: data.for }),
       ...(when !== undefined && { when }),
       ...(data.exclusive !== undefined && { exclusive: data.exclusive }),
+      ...(rule.allRoutes && { allRoutes: true }),
+      ...(rule.wait && { wait: true }),
     },
     parametersSource: undefined,
     targets: readTargets(value, data.targets),

@@ -44,7 +44,7 @@ export interface ResourceEdit extends Pick<Edit, "dropped" | "previous"> {
   /** The same for all edits of a device. */
   readonly bridgeIds: BridgeIds;
   /** The object before the put, or why it cannot be read. */
-  readonly before: Pick<Partial<Found & Unread>, "spec" | "reason">;
+  readonly before: Pick<Partial<Found & Unread>, "spec" | "session" | "reason">;
   /** The lists in which the device has items that no document of the put lists or drops. */
   readonly unlisted: readonly string[];
   readonly yields: readonly Yield[];

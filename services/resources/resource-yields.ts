@@ -1,4 +1,6 @@
 /** Turns one resource into yields, and the errors of its family into diagnostics with positions. */
+import { isRefusedKey } from "../compile/leaf-yield.ts";
+import { hasSecretValue } from "../../plan/device/secrets/possible-secrets.ts";
 import { positionAt } from "../../codec/yaml/read-yaml.ts";
 import { type Diagnostic, type Result, type SourcePosition, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import type { DataSchemaNode } from "../../model/schema.ts";
@@ -15,7 +17,7 @@ import type {
 } from "../../resources/mapping/mapping.ts";
 import type { Location } from "../../resources/mapping/location.ts";
 import type { ResourceError } from "../../resources/mapping/errors.ts";
-import { checkedReference } from "../compile/secret-reference.ts";
+import { checkedReference, takesReference } from "../compile/secret-reference.ts";
 import type { CompileTarget, Yield } from "../compile/yield.ts";
 import type { FailedPrecondition, ResourceSummary } from "../instance-details.ts";
 import type { Start, Starts } from "./edit-starts.ts";
@@ -185,10 +187,15 @@ export function yieldOf(item: ResourceItem, resource: ExpandedResource, target: 
   const stated = item.schema.kind === "list" ? item.schema.keys : value === undefined ? [] : [item.schema];
   const isSetting = settingAt(resource, field) !== undefined;
   const written = isSetting ? [...stated, ...keysAbove(item.schema)] : stated;
-  const secret =
-    (resource.rule.kind === NATIVE || isSetting) && !item.absent
-      ? written.find((each) => target.isSecret(each))
-      : undefined;
+  const isNative = (resource.rule.kind === NATIVE || isSetting) && !item.absent;
+  const isSecretValue = value?.kind === "plain" && hasSecretValue(value.text) && target.isSecret(schema, value.text);
+  const keys = path.flatMap((segment) => (segment.kind === "entry" ? segment.keys : []));
+  const isRefused = (node: DataSchemaNode): boolean =>
+    node.kind === "leaf" && node.isKey
+      ? isRefusedKey(node, keys.findLast(({ name }) => name === node.name)?.value, target)
+      : (isSecretValue || target.isSecret(node)) &&
+        (value?.kind !== "plain" || target.acceptsLiteral?.(value.text) !== true);
+  const secret = [...(isSecretValue ? [schema] : []), ...(isNative ? written : [])].find(isRefused);
   if (secret !== undefined)
     return failure([
       resourceError(resource, {
@@ -198,7 +205,7 @@ export function yieldOf(item: ResourceItem, resource: ExpandedResource, target: 
       }),
     ]);
   if (item.secretRef === undefined) return ok(made);
-  const leaf = { path: item.text, isSecret: target.isSecret(item.schema) };
+  const leaf = { path: item.text, isSecret: takesReference(item.schema, target) };
   return mapOk(checkedReference(item.secretRef, leaf, made.writer), () => made);
 }
 

@@ -44,7 +44,8 @@ export function leftoverUserEffects(change: ConfigChange): readonly Effect[] {
   return deleted.flatMap((user): Effect | [] => {
     const parts = user.entries.flatMap((entry) => change.family.kinds.User?.partsOf?.(entry, change.roots.after) ?? []);
     if (parts.length === 0) return [];
-    const statement = removalWhileUsed(labelOf("User", user), listed(parts.map(({ text }) => pathWords(text))));
+    const users = parts.map(({ text }) => pathWords(text));
+    const statement = removalWhileUsed(labelOf("User", user), users, listed(users));
     return { kind: "User", ...statement, paths: user.paths.slice(0, 1), isBrokenReference: true };
   });
 }

@@ -1,7 +1,8 @@
 /** Names the changes of a YANG device whose effects are not computed. A plan would otherwise look harmless. */
+import { coded } from "../../model/coded-text.ts";
 import type { InstancePath } from "../../model/path.ts";
 import { type DataNode, childrenIn, segmentOf } from "../../model/tree.ts";
-import type { SectionEffect } from "../../plan/documents/plan-document.ts";
+import type { CodedEffect } from "../../plan/documents/plan-document.ts";
 import { type Operation, impliedDeletes } from "../../plan/operation.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 import type { ConfigChange } from "../../resources/effects/config-change.ts";
@@ -20,12 +21,18 @@ export function uncomputedModelEffects(
   change: ConfigChange | undefined,
   effects: readonly Pick<Effect, "paths">[],
   operations: readonly Operation[],
-): readonly SectionEffect[] {
+): readonly CodedEffect[] {
   const covers: Covers = change === undefined ? () => false : coveredChanges(change, effects);
   const paths = operations.flatMap((each) => unexplainedPaths(each, covers));
   if (paths.length === 0) return [];
   const subject = change === undefined ? "this platform" : namesText([...new Set(paths.map(nodeName))]);
-  return [{ kind: "unknown", message: `Effects on traffic are not computed for ${subject}`, operations: [] }];
+  const message = `Effects on traffic are not computed for ${subject}`;
+  return [{ kind: "unknown", ...coded("not-computed", [], message), operations: [] }];
+}
+
+/** The nodes of an operation that are more than a remark or housekeeping. */
+export function trafficPaths(operation: Operation): readonly InstancePath[] {
+  return unexplainedPaths(operation, () => false);
 }
 
 /** Such as `forwarding-options dhcp-relay`. Keys are left out, because one may be a secret. */

@@ -34,7 +34,7 @@ export function clearSecrets(json: unknown, isSecret: SecretTest): readonly stri
     if (typeof value === "string") for (const quoted of value.split('"')) if (hasSecretValue(quoted)) found.add(quoted);
     const path = member(value, "path");
     for (const [name, each] of entriesOf(value))
-      if (VALUES.has(name)) visitValue(each, isPath(path) ? visitPath(path) : []);
+      if (VALUES.has(name) && !isPath(member(each, "path"))) visitValue(each, isPath(path) ? visitPath(path) : []);
       else visit(each);
   }
   visit(json);
@@ -46,7 +46,11 @@ function isPath(value: unknown): value is string {
 }
 
 /** Replaces whole words only. A review shows a value quoted, or line by line. */
-export function withoutSecrets(json: unknown, secrets: readonly string[]): unknown {
+export function withoutSecrets(
+  json: unknown,
+  secrets: readonly string[],
+  isSentence = (name: string): boolean => !FIXED.has(name),
+): unknown {
   const lines = secrets.flatMap((secret) => [secret, ...secret.split(/\r?\n/u)]).filter((line) => line.trim() !== "");
   if (lines.length === 0) return json;
   const spellings = [...new Set(lines.flatMap((line) => [line, JSON.stringify(line).slice(1, -1)]))]
@@ -54,6 +58,6 @@ export function withoutSecrets(json: unknown, secrets: readonly string[]): unkno
     .map((text) => text.replace(/[\\^$.*+?()[\]{}|]/gu, "\\$&"));
   const pattern = new RegExp(`(?<![\\w-])(?:${spellings.join("|")})(?![\\w-])`, "gu");
   const hide = (name: string, value: unknown): unknown =>
-    typeof value === "string" && !FIXED.has(name) ? value.replace(pattern, REDACTED) : value;
+    typeof value === "string" && isSentence(name) ? value.replace(pattern, REDACTED) : value;
   return JSON.parse(JSON.stringify(json, hide));
 }

@@ -14,11 +14,17 @@ type Visitor = (value: Scalar, steps: readonly string[]) => Scalar;
 const PATH_PART = /\[\s*([^=\]\s]*)\s*=((?:'[^']*'|"[^"]*"|[^\]'"])*)\]|[^/[\]]+/gu;
 /** Expressions without a string in them. */
 const ONLY_REFERENCES = /^['"]?(?:\$\{[^'"{}]*\})+['"]?$/u;
+const ONE_PARAMETER = /^\$\{\s*params\.(\w+)\s*\}$/u;
 const LIST_LITERAL = /(?:\bin|[^\w\])\s])\s*\[/u;
 const MAP_LITERAL = /(?<!\$)\{/u;
 /** A member of a map in an expression, with a string as its value. */
 const LITERAL_MEMBER = /(["']([\w:-]+)["']\s*:\s*)("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')/gu;
 const QUOTED = /"[^"]*"|'[^']*'/gu;
+/** The words between a keyword and its secret, as in `password 7 SECRET` or `snmp-server host H version 2c SECRET`. */
+const QUALIFIERS =
+  /^(?:(?:vrf \S+|\d{1,3}c?|\d+(?= (?:type|md5|[hc]mac|sha))|md5|(?:[hc]mac|sha|aes)[\w-]{0,12}|type|value|hashed|3?des|(?:irreversible-)?cipher|simple|clear|plain|encrypted|ascii|hex(?:adecimal)?|(?:ascii-|plain|cipher)?text|(?:no)?auth|priv|version|traps|informs|level|local|remote|key(?:-string)?|password|secret)\s+)*/iu;
+/** In the place of a secret, these begin the name of a key or a rule for passwords. */
+const SETTING = /^(?:key-?chain|(?:min|max)(?:imum)?-[a-z-]+|change-type|format|generate)\s+\S/u;
 const SCHEMA_LITERALS: ReadonlySet<string> = new Set(["default", "const", "enum", "examples"]);
 
 function mapScalars(value: unknown, visit: Visitor, steps: readonly string[] = []): unknown {
@@ -117,6 +123,41 @@ export function hideSecrets(
   isKnownSecret: SecretTest,
 ): readonly unknown[] {
   return separateSecrets(documents, related, isKnownSecret).hidden;
+}
+
+/** The fields of a definition that certainly hold a secret, whatever its instances are. */
+export function fixedSecrets(
+  document: unknown,
+  isSecret: (steps: readonly string[], text: string) => boolean,
+): { readonly rules: readonly string[]; readonly defaults: readonly string[] } {
+  const [rules, defaults] = [new Set<string>(), new Set<string>()];
+  const properties = member(member(document, "parameters"), "properties");
+  const hasSecretForm = (value: unknown): boolean =>
+    typeof value === "string" && !value.includes("${") && value.split(" ").concat(value).some(hasSecretValue);
+  for (const [index, rule] of items(member(document, "rules")).entries())
+    mapRule(rule, (value, steps) => {
+      const name = ONE_PARAMETER.exec(String(value))?.[1];
+      const text = member(rule, "lines") === undefined ? String(value) : literalStart(String(value));
+      const isLiteral = text !== undefined && !text.includes("${");
+      if (isLiteral && (isSecret(steps, text) || hasSecretForm(text))) rules.add(`rules[${String(index)}]`);
+      const fallback = name === undefined ? undefined : member(member(properties, name), "default");
+      if (typeof fallback === "string" && fallback !== "" && (isSecret(steps, fallback) || hasSecretForm(fallback)))
+        defaults.add(`parameters.properties.${name ?? ""}.default`);
+      return value;
+    });
+  return { rules: [...rules], defaults: [...defaults] };
+}
+
+/**
+ * Of a line from its secret on: the whole words before the first expression, unless the expression gives the secret.
+ * Undefined if the line has no secret after all.
+ */
+function literalStart(rest: string): string | undefined {
+  const unqualified = rest.replace(QUALIFIERS, "");
+  if (SETTING.test(unqualified) && secretStart(unqualified) === undefined) return undefined;
+  const [start = "", expression] = unqualified.split("${");
+  const words = start.split(/\s+/u).slice(0, -1);
+  return expression === undefined || words.length === 0 ? rest : words.join(" ");
 }
 
 /** The literals that `hideSecrets` hides, and the strings within those that are expressions. */

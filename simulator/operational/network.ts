@@ -30,7 +30,7 @@ export type SessionState = "idle" | "active" | "established";
 export interface StateModel {
   readonly router: (config: DataTree) => Router;
   readonly portState: (port: Port) => readonly StateLeaf[];
-  readonly sessionState?: (neighbor: Neighbor, state: SessionState) => readonly StateLeaf[];
+  readonly sessionState?: (neighbor: Neighbor, state: SessionState, holdSeconds: number) => readonly StateLeaf[];
 }
 
 interface Member {

@@ -14,9 +14,17 @@ export class OperationalState {
   readonly #running: () => DataTree;
   readonly #network: SimulatedNetwork;
   readonly #fixed: readonly StateLeaf[];
+  readonly #holdSeconds: number;
   readonly #routers = new WeakMap<DataTree, Router>();
 
-  constructor(running: () => DataTree, network = new SimulatedNetwork(), fixed: readonly StateLeaf[] = []) {
+  constructor(
+    running: () => DataTree,
+    network = new SimulatedNetwork(),
+    fixed: readonly StateLeaf[] = [],
+    delayMs = 0,
+  ) {
+    // A session notices a change when the state follows it.
+    this.#holdSeconds = Math.ceil(delayMs / 1000);
     this.#running = running;
     this.#network = network;
     this.#fixed = fixed;
@@ -36,7 +44,9 @@ export class OperationalState {
       const { ports, neighbors } = router(this.#running());
       return [
         ...ports.flatMap(portState),
-        ...neighbors.flatMap((each) => sessionState?.(each, this.#network.sessionState(this, each)) ?? []),
+        ...neighbors.flatMap(
+          (each) => sessionState?.(each, this.#network.sessionState(this, each), this.#holdSeconds) ?? [],
+        ),
       ];
     });
     return withLeafs(tree, [...leafs, ...this.#fixed]);

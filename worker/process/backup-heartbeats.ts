@@ -2,10 +2,12 @@
  * Importing or committing a very large device blocks the event loop, and with it the heartbeats of every activity in the
  * process. A thread sends them meanwhile. It dies and freezes with the process, so a lost worker is noticed as before.
  */
+import type { Payload } from "@temporalio/common";
 import type { ActivityInterceptorsFactory } from "@temporalio/worker";
 import type { Logger } from "pino";
 import type { TemporalSettings } from "../../runtime/temporal/settings.ts";
 import { Thread } from "../../runtime/threads/thread.ts";
+import { PREVIOUS_HEARTBEAT } from "../temporal/payloads/activity-tasks.ts";
 
 export interface HeartbeatThreadData {
   readonly temporal: TemporalSettings;
@@ -20,8 +22,8 @@ interface RunningActivity {
   /** The task token in base64. */
   readonly token: string;
   readonly isRunning: boolean;
-  /** Those of the previous attempt, which a heartbeat without details would erase. */
-  readonly details?: unknown;
+  /** Those of the previous attempt, encrypted, which a heartbeat without details would erase. */
+  readonly details?: Payload | undefined;
 }
 
 export interface HeartbeatThread {
@@ -49,11 +51,11 @@ export function startBackupHeartbeats(temporal: TemporalSettings, logger: Logger
     thread.remote.track(activity).catch(() => undefined);
   };
   return {
-    interceptor: ({ info: { base64TaskToken: token, heartbeatTimeoutMs = 0, heartbeatDetails } }) => ({
+    interceptor: ({ info: { base64TaskToken: token, heartbeatTimeoutMs = 0 } }) => ({
       inbound: {
         async execute(input, next) {
           if (heartbeatTimeoutMs === 0) return next(input);
-          tell({ token, isRunning: true, details: heartbeatDetails });
+          tell({ token, isRunning: true, details: input.headers[PREVIOUS_HEARTBEAT] });
           try {
             return await next(input);
           } finally {

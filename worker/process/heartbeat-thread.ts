@@ -1,6 +1,7 @@
 /** The thread of `backup-heartbeats.ts`. It loads Temporal's client only when the main thread first blocks. */
 import { setTimeout } from "node:timers/promises";
 import { workerData } from "node:worker_threads";
+import type { Payload } from "@temporalio/common";
 import type { HeartbeatThread, HeartbeatThreadData } from "./backup-heartbeats.ts";
 import { serveParent } from "../../runtime/threads/thread-calls.ts";
 
@@ -8,7 +9,7 @@ const { temporal, turns, tickMs, limitMs } = workerData as HeartbeatThreadData;
 const BLOCKED_TICKS = 3;
 const CALL_TIMEOUT_MS = 5_000;
 
-const tokens = new Map<string, unknown>();
+const tokens = new Map<string, Payload | undefined>();
 serveParent({
   track({ token, isRunning, details }) {
     if (isRunning) tokens.set(token, details);
@@ -21,9 +22,15 @@ async function heartbeatAll(): Promise<void> {
   // A refusal concerns an attempt that has ended or was cancelled; the main thread learns that from its own heartbeats.
   await withClient(
     temporal,
-    ({ activity }) =>
+    ({ workflowService, options: { namespace } }) =>
       Promise.allSettled(
-        [...tokens].map(([token, details]) => activity.heartbeat(Buffer.from(token, "base64"), details)),
+        [...tokens].map(([token, details]) =>
+          workflowService.recordActivityTaskHeartbeat({
+            namespace,
+            taskToken: Buffer.from(token, "base64"),
+            details: { payloads: details === undefined ? [] : [details] },
+          }),
+        ),
       ),
     CALL_TIMEOUT_MS,
   );

@@ -87,6 +87,9 @@ async function openSecrets({ dataFolder, logger }: RoleContext, { link, secretKe
       `the Tenure server uses secrets key ${secretKey}, not ${secrets.keyId}. Correct TENURE_SECRET_KEYS`,
     );
   if (secrets.key === "made")
-    logger.info({ keyId: secrets.keyId }, "created a secrets key in the data directory; backups do not include it");
+    logger.info(
+      { keyId: secrets.keyId },
+      "created a secrets key in the data directory; backups include it once a recovery key is set",
+    );
   return secrets;
 }

@@ -1,4 +1,4 @@
-import type { WorkerOptions } from "@temporalio/worker";
+import type { NativeConnection, WorkerOptions } from "@temporalio/worker";
 import type { Logger } from "pino";
 import type { ProviderRegistry } from "../../providers/registry.ts";
 import type { TemporalSettings } from "../../runtime/temporal/settings.ts";
@@ -16,7 +16,7 @@ export interface RoleContext {
   readonly logger: Logger;
   readonly monitor: Monitor;
   /** Options for every Temporal worker. */
-  readonly base: Omit<WorkerOptions, "taskQueue">;
+  readonly base: Omit<WorkerOptions, "taskQueue"> & { readonly connection: NativeConnection };
   /** Run in reverse order after the workers have ended. */
   readonly closers: Closer[];
 }

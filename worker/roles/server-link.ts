@@ -2,6 +2,7 @@
 import { setTimeout } from "node:timers/promises";
 import { apiClient } from "../../contract/api/client.ts";
 import type { WorkerSettings } from "../../contract/api/workers/views.ts";
+import type { PayloadKey } from "../../contract/temporal/payload-key.ts";
 import { readApiAccess } from "../../runtime/api/api-access.ts";
 import { secretVariable, variable } from "../../runtime/environment.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
@@ -19,6 +20,8 @@ export interface ServerLink {
   readonly isRemote: boolean;
   readonly access: () => Promise<WorkerAccess | undefined>;
 }
+
+export type JoinedSettings = WorkerSettings & { readonly payloadKey: PayloadKey };
 
 const TIMEOUT_MS = 5000;
 const RETRY_MS = 1000;
@@ -51,7 +54,7 @@ export function remoteLink(): ServerLink | undefined {
 }
 
 /** Waits for the server, so that processes can start in any order. Rejects if this worker does not match it. */
-export async function joinServer(context: RoleContext, link: ServerLink): Promise<WorkerSettings> {
+export async function joinServer(context: RoleContext, link: ServerLink): Promise<JoinedSettings> {
   const { namespace = "default" } = context.temporal;
   const settings = await awaitSettings(context, link);
   requireSameBuild(settings);
@@ -61,17 +64,26 @@ export async function joinServer(context: RoleContext, link: ServerLink): Promis
     if (JSON.stringify(await fetchSettings(link)) !== JSON.stringify(settings))
       throw new Error("the settings of the Tenure server changed; restart this worker");
   });
-  return settings;
+  const { payloadKey } = settings;
+  if (payloadKey === undefined) throw new Error("the Tenure server sent no payload key");
+  return { ...settings, payloadKey };
 }
 
-/** Rejects if the server is another build. An unreachable server passes: it may be restarting. */
-export async function checkBuild(link: ServerLink): Promise<void> {
-  await fetchSettings(link).then(requireSameBuild, () => undefined);
-}
-
-/** Rejects when the server is replaced by another build. Resolves after `signal`. */
-export async function watchBuild(link: ServerLink, signal: AbortSignal, everyMs = WATCH_MS): Promise<void> {
-  while (await setTimeout(everyMs, true, { signal }).catch(() => false)) await checkBuild(link);
+/** Rejects when the server has another build or payload key. Resolves after `signal`. */
+export async function watchServer(
+  link: ServerLink,
+  { key }: PayloadKey,
+  signal: AbortSignal,
+  everyMs = WATCH_MS,
+): Promise<void> {
+  while (await setTimeout(everyMs, true, { signal }).catch(() => false)) {
+    // An unreachable server may be restarting.
+    const settings = await fetchSettings(link).catch(() => undefined);
+    if (settings === undefined) continue;
+    requireSameBuild(settings);
+    if (settings.payloadKey?.key !== key)
+      throw new Error("the Tenure server has a new payload key; restart this worker");
+  }
 }
 
 function requireSameBuild(server: WorkerSettings): void {

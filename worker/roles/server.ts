@@ -15,6 +15,7 @@ import { LossService } from "../../server/delivery/losses/loss-service.ts";
 import { ComplianceChecks } from "../../server/intent/compliance/compliance-checks.ts";
 import { addComplianceMetrics } from "../../server/intent/compliance/compliance-metrics.ts";
 import { watchCompliance } from "../../server/intent/compliance/watch-compliance.ts";
+import type { PayloadKey } from "../../contract/temporal/payload-key.ts";
 import { TaskQueue } from "../../contract/temporal/task-queue.ts";
 import { scoped } from "../../contract/temporal/temporal-scope.ts";
 import { openRequestSigner, withSignatures } from "../../graph/access/request-signer.ts";
@@ -25,7 +26,8 @@ import { readKeyRing } from "../../runtime/secrets/secret-keys.ts";
 import { type SecretBox, openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { connectTemporal } from "../../runtime/temporal/temporal-client.ts";
 import { withClient } from "../../runtime/temporal/with-client.ts";
-import { requireCurrentKey } from "../../server/inventory/secrets/required-keys.ts";
+import { missingKeyAlerts } from "../../server/operations/secrets/missing-keys.ts";
+import { awaitMissingKeys, requireCurrentKey } from "../../server/inventory/secrets/required-keys.ts";
 import { GoalNotes } from "../../server/inventory/devices/goal-notes.ts";
 import { openServerStore } from "../../server/operations/system/open-server-store.ts";
 import { reserveBytesOf, timingOf } from "../settings/config.ts";
@@ -39,6 +41,7 @@ import { graphOptions } from "./graph-options.ts";
 import { superviseRecovery } from "../../server/delivery/transactions/recovery-supervisor.ts";
 import { watchWaitingResources } from "../../server/delivery/changes/resources/resource-retry.ts";
 import { chooseScope } from "../temporal/choose-scope.ts";
+import { openPayloadKey } from "../temporal/payloads/open-payload-key.ts";
 import { listenSettings } from "./listen-settings.ts";
 import type { RoleContext } from "./role-context.ts";
 import { type StartedSources, startSources } from "./sources.ts";
@@ -49,12 +52,13 @@ import { withBatches } from "../../activities/run-batch.ts";
 import { inProcessClient } from "../../server/operations/workers/worker-service.ts";
 import type { ServerClient } from "../../runtime/api/server-client.ts";
 import { WatchService } from "../../server/operations/devices/watch/watch-service.ts";
-import { watchUnreadDevices } from "../../server/operations/devices/watch/unread-devices.ts";
+import { reportUnreadDevices } from "../../server/operations/devices/watch/unread-devices.ts";
 import { watchCredentials } from "../../server/inventory/credentials/watch-credentials.ts";
 import { WatchSchedules } from "../../runtime/temporal/watch-schedules.ts";
 import { type RequestContext, requestContext } from "../../server/inventory/request-context.ts";
 import { Tasks } from "../../server/base/tasks.ts";
 import { logDefect } from "../../activities/to-application-failure.ts";
+import { watchClearSecrets } from "../../server/operations/secrets/watch-clear-secrets.ts";
 import { startDialectUpdates } from "../../server/inventory/dialects/start-updates.ts";
 import { monitorDisk } from "../../server/inventory/disk/monitor-disk.ts";
 import { admitRead } from "../../server/inventory/disk/new-work.ts";
@@ -66,6 +70,7 @@ import { signalChanges } from "../../server/delivery/plans/lifecycle/signal-chan
 export interface StartedServer {
   readonly api: string;
   readonly scope: string;
+  readonly payloadKey: PayloadKey;
   readonly inProcess: ServerClient;
   /** Resolves when the graph is open. Everything else already works; a rejection must end the server. */
   readonly ready: Promise<unknown>;
@@ -74,17 +79,20 @@ export interface StartedServer {
 
 /** `term`: the claim on PostgreSQL. Without it the server claims the data directory. */
 export async function startServer(
-  context: RoleContext,
+  role: RoleContext,
   files: FileOperations | undefined,
   term?: Term,
 ): Promise<StartedServer> {
-  const { dataFolder, config, logger, monitor, closers } = context;
+  const { dataFolder, config, logger, monitor, closers } = role;
+  for (const warning of config.warnings) logger.warn(warning);
   const listen = await listenSettings(dataFolder, config.api);
-  const graph = await openGraph(context, files, term);
+  const graph = await openGraph(role, files, term);
   const scope =
-    context.temporal.shared === true
-      ? await withClient(context.temporal, (client) => chooseScope(client, graph.store, logger))
+    role.temporal.shared === true
+      ? await withClient(role.temporal, (client) => chooseScope(client, graph.store, logger))
       : "";
+  const payloadKey = await openPayloadKey(graph.store, { temporal: role.temporal, scope, logger });
+  const context = { ...role, temporal: { ...role.temporal, payloadKey } };
   const connected = await connectTemporal({ ...context.temporal, ...dataConverterPaths, scope });
   const temporal = withSignatures(connected, graph.access.signer, graph.access.hasUsers);
   closers.push(() => temporal.close());
@@ -94,7 +102,7 @@ export async function startServer(
     graph.store.graph.isAvailable() &&
     graph.store.losses.unaccepted === undefined &&
     graph.store.space.shortage() === undefined;
-  const tasks = new Tasks(logger, monitor.metrics, mayChange);
+  const tasks = new Tasks(logger, monitor.metrics, mayChange, () => graph.store.losses.isPaused);
   const server = requestContext(graph, {
     temporal,
     tasks,
@@ -108,6 +116,7 @@ export async function startServer(
   closers.push(await superviseRecovery({ context: server, temporal, tasks, timing }));
   const dialects = startDialectUpdates(server);
   closers.push(dialects.stop);
+  closers.push(watchClearSecrets(server, monitor, dialects.tried));
   closers.push(watchWaitingResources(server));
   closers.push(signalChanges(server));
   closers.push(watchCalendars(server));
@@ -118,9 +127,13 @@ export async function startServer(
   const compliance = new ComplianceChecks(server);
   addComplianceMetrics(monitor.metrics, graph.store, compliance);
   closers.push(watchCompliance({ store: graph.store, checks: compliance, tasks }));
-  const watches = new WatchService({ ...server, schedules: new WatchSchedules(context.temporal, scope) });
+  const watches = new WatchService({
+    ...server,
+    schedules: new WatchSchedules(context.temporal, scope),
+    everyMs: config.drift.every,
+  });
   closers.push(await watches.start());
-  closers.push(await watchUnreadDevices(server, watches.registry, monitor));
+  reportUnreadDevices(graph.store, watches.registry, monitor);
   closers.push(await watchCredentials(server, monitor));
   closers.push(startRunningUpkeep(server, config.runningHistory, monitor));
   const upkeep = await startUpkeep(context, server);
@@ -132,11 +145,12 @@ export async function startServer(
     listen,
     monitor,
     providers: config.providers,
+    payloadKey,
     auth: config.auth,
-    earlierCli: config.api.earlierCli,
     webhooks: webhooks.queues,
     watches,
     upkeep: () => upkeep.views(),
+    backUpNow: () => upkeep.backUpNow(),
     sources: sources.service,
     compliance,
     losses,
@@ -149,6 +163,7 @@ export async function startServer(
     ready,
     api: served.address,
     scope,
+    payloadKey,
     inProcess: inProcessClient(server),
     createWorker: () => controlWorker(context, { graph, server, watches, upkeep, sources }),
   };
@@ -181,6 +196,9 @@ async function openGraph(
     await store.currentRevision();
   });
   await requireCurrentKey(store.paths, store.claim.files);
+  const missingKeys = missingKeyAlerts(await awaitMissingKeys(store.paths, store.claim.files));
+  for (const { message, remedy } of missingKeys) logger.error({ remedy }, message);
+  monitor.alerts.add(() => missingKeys);
   if ((await readKeyRing(store.paths.secretKeys)).keys.length > 1)
     logger.warn("several secrets keys are in use; to finish the rotation, stop Tenure and run: tenure secrets rotate");
   const openSecrets = (): Promise<SecretBox> => openSecretBox(dataPaths(dataFolder).secretKeys);
@@ -224,7 +242,7 @@ function controlWorker(context: RoleContext, { graph, server, watches, upkeep, s
           ...createChangeActivities(server),
           ...admissionSteps(graph.store, graph.access),
           ...watches.activities,
-          ...upkeepActivities(context, upkeep, sources.runScheduled),
+          ...upkeepActivities(context, graph.store, upkeep, sources.runScheduled),
           ...createLockActivities({
             store: graph.store,
             isClosed: async (id) => (await server.temporal.state(id))?.kind !== "running",

@@ -1,6 +1,6 @@
 /** Starts the inventory sources and their Temporal Schedules. */
 import { WorkflowName, workflowId } from "../../contract/workflows.ts";
-import { Schedules } from "../../runtime/temporal/schedules.ts";
+import { Schedules, afterPause } from "../../runtime/temporal/schedules.ts";
 import type { RequestContext } from "../../server/inventory/request-context.ts";
 import { addSourceMetrics } from "../../server/integrations/sources/source-metrics.ts";
 import { SourceService } from "../../server/integrations/sources/source-service.ts";
@@ -23,10 +23,11 @@ export function startSources(context: RoleContext, server: RequestContext): Star
   addSourceMetrics(monitor.metrics, service.all);
   const schedules = new Schedules(context.temporal, server.scope);
   const idOf = (source: string): string => workflowId.runUpkeep(`sync/${source}`);
+  const existing = afterPause(server.store.losses.isPaused);
   const { stop } = server.tasks.start("source-schedules", async () => {
     for (const { name: source, every } of sources) {
       const schedule = { id: idOf(source), workflow: WorkflowName.runUpkeep, input: { task: "sync", source } };
-      if (every !== undefined) await schedules.put({ ...schedule, everyMs: every }, "update");
+      if (every !== undefined) await schedules.put({ ...schedule, everyMs: every }, existing);
     }
   });
   closers.push(() => Promise.all([stop(), service.close()]).then(() => undefined));

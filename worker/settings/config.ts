@@ -9,7 +9,6 @@ import { type Result, formatDiagnostic } from "../../model/diagnostic.ts";
 import type { ValidationPolicy } from "../../model/validation/policy.ts";
 import { readApprovalPolicy } from "../../plan/approval/approval-policy-document.ts";
 import { type ApprovalPolicy, onePersonPolicy } from "../../plan/approval/approval-policy.ts";
-import { EARLIER_CLIS } from "../../contract/plan-reader.ts";
 import { dataPaths } from "../../runtime/paths.ts";
 import type { TransactionTiming } from "../../contract/workflows/transaction.ts";
 import { DEFAULT_MAX_DEVICES } from "../../contract/workflows.ts";
@@ -22,8 +21,10 @@ import { durationSetting } from "../../runtime/setting-schemas.ts";
 import { readUserFile } from "../../runtime/user-file.ts";
 import { PLAIN_MESSAGES } from "../../model/field-messages.ts";
 import { runningHistorySchema } from "../../server/inventory/running/settings.ts";
+import { driftSchema } from "../../server/operations/devices/watch/periodic-checks.ts";
 import { INPUT_LIMITS } from "../../model/input-limits.ts";
 import { DEFAULT_ZONE } from "../../plan/text/time-text.ts";
+import { dropRemovedSettings } from "./removed-settings.ts";
 import { isZone } from "../../services/documents/calendars/local-time.ts";
 
 /** Every limit and time-out has a default here; an error about one names its setting. */
@@ -43,7 +44,6 @@ const fileSchema = z.strictObject({
       tls: z.strictObject({ cert: z.string().min(1), key: z.string().min(1) }).optional(),
       /** Allows HTTP beyond loopback. */
       plaintext: z.boolean().optional(),
-      earlierCli: z.enum(EARLIER_CLIS).optional(),
     })
     .prefault({}),
   postgres: z
@@ -65,6 +65,7 @@ const fileSchema = z.strictObject({
   webhooks: webhooksSchema,
   repositories: repositoriesSchema,
   upkeep: upkeepSchema,
+  drift: driftSchema,
   runningHistory: runningHistorySchema,
   sources: sourcesSchema,
   approval: z
@@ -113,7 +114,7 @@ const fileSchema = z.strictObject({
   disk: z.strictObject({ reserve: z.number().int().min(32).default(128) }).prefault({}),
   locks: z.strictObject({ reapEvery: z.number().int().min(1).default(60) }).prefault({}),
 });
-export type TenureConfig = z.infer<typeof fileSchema>;
+export type TenureConfig = z.infer<typeof fileSchema> & { readonly warnings: readonly string[] };
 
 export class ConfigError extends Error {
   constructor(file: string, message: string) {
@@ -129,9 +130,9 @@ const YAML_OPTIONS = { merge: true, uniqueKeys: false, prettyErrors: false } as 
 /** A missing file means all defaults; an unknown setting is an error that names it. */
 export async function readConfig(dataFolder: string): Promise<TenureConfig> {
   const file = dataPaths(dataFolder).configFile;
-  const { text, settings } = await readSettings(file);
+  const { text, settings, warnings } = await readSettings(file);
   const parsed = fileSchema.safeParse(withoutEmptySections(settings ?? {}), PLAIN_MESSAGES);
-  if (parsed.success) return parsed.data;
+  if (parsed.success) return { ...parsed.data, warnings };
   const { issues } = parsed.error;
   const document = parseDocument(text, YAML_OPTIONS);
   const shown = issues.slice(0, MAX_ISSUES).map((issue) => issueText(issue, text, document));
@@ -159,13 +160,18 @@ function lineAt(text: string, offset: number): string {
   return `line ${String(text.slice(0, offset).split("\n").length)}`;
 }
 
+interface Settings {
+  readonly settings: unknown;
+  readonly warnings: readonly string[];
+}
+
 /** Only an absent file means defaults: ignoring an unreadable one would switch its approval policy off. */
-async function readSettings(file: string): Promise<{ readonly text: string; readonly settings: unknown }> {
+async function readSettings(file: string): Promise<Settings & { readonly text: string }> {
   try {
     const text = (await exists(file))
       ? (await readUserFile(file, INPUT_LIMITS.settings)).replace(/\r(?!\n)/gu, "\n")
       : "";
-    return { text, settings: parseSettings(text) };
+    return { text, ...parseSettings(text) };
   } catch (error) {
     throw new ConfigError(file, `cannot read the settings: ${error instanceof Error ? error.message : String(error)}`);
   }
@@ -249,14 +255,15 @@ export function timingOf(config: TenureConfig): TransactionTiming {
   };
 }
 
-function parseSettings(text: string): unknown {
+function parseSettings(text: string): Settings {
   const document = parseDocument(text, YAML_OPTIONS);
   const mistake = syntaxMistake(text, document);
   if (mistake !== undefined) throw new Error(`${lineAt(text, mistake.offset)}: ${mistake.message}`);
   const [error] = document.errors;
   if (error !== undefined) throw new Error(`${lineAt(text, error.pos[0])}: ${error.message}`);
   refuseDuplicateKeys(text, document);
-  return document.toJS();
+  const warnings = dropRemovedSettings(document);
+  return { settings: document.toJS(), warnings };
 }
 
 function refuseDuplicateKeys(text: string, document: Document): void {

@@ -105,11 +105,11 @@ export class TestRun {
       return;
     }
     const failure = await executeChild(saveDevice, {
-      args: [{ device: run.device, mode: "once", isTest: true }],
+      args: [{ device: run.device, mode: "once", isTest: true, plan: this.#state.input.plan }],
       workflowId: workflowId.saveDevice(run.device, this.#state.input.transaction),
       staticSummary: `save ${run.name}`,
     }).then(
-      (saved) => (saved.kind === "failed" ? saved.message : undefined),
+      (saved) => (saved.kind === "failed" || saved.kind === "withheld" ? saved.message : undefined),
       (error: unknown) => `${failureText(error).message}. Run: tenure device save ${run.name}`,
     );
     if (failure !== undefined)

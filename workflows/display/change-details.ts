@@ -8,8 +8,8 @@ import { utcText } from "../../plan/approval/approval-window.ts";
 import { plain } from "./ui-text.ts";
 
 export interface AttemptFacts {
-  /** By the key of an attempt, which for a late device is its id. */
-  readonly errors: ReadonlyMap<string, string>;
+  /** The keys of the attempts that failed last time. That of a late device is its id. */
+  readonly failed: ReadonlySet<string>;
   /** Epoch milliseconds. */
   readonly nextAttempt: number | undefined;
 }
@@ -18,7 +18,7 @@ export function changeDetails(change: string, { status, reason, shown }: ChangeS
   const { title, author, approvers, plans, runs } = shown;
   const paragraphs = [
     `**Change ${change}: ${plain(title)}**`,
-    `Status: **${status.replace("-", " ")}**${reason === undefined ? "" : `, ${plain(reason)}`}`,
+    `Status: **${status.replace("-", " ")}**${reason === undefined || status !== "scheduled" ? "" : `, ${plain(reason)}`}`,
     `Requested by ${plain(author)}, approved by ${plain(approvers.join(", "))}`,
     plans.map((plan) => planLine(plan, attempts)).join("\n"),
     ...titledList("Runs:", runs.map(runLine)),
@@ -38,26 +38,25 @@ function link(text: string, id: string): string {
   return `[${text}](${workflowPath(namespace, scoped(scopeOf(taskQueue), id))})`;
 }
 
-function planLine({ plan, state, device }: ShownChangePlan, { errors }: AttemptFacts): string {
+function planLine({ plan, state, device }: ShownChangePlan, { failed }: AttemptFacts): string {
   const extent = device === undefined ? "" : ` for ${plain(device)}`;
-  return `- Plan ${link(plan, workflowId.planAndApply(plan))}${extent}: ${state}${errorText(errors.get(plan))}`;
+  return `- Plan ${link(plan, workflowId.planAndApply(plan))}${extent}: ${state}${failedText(failed.has(plan))}`;
 }
 
-function runLine({ plan, started, actor, isRetry, state, reason, workflowUrl }: ShownRun): string {
+function runLine({ plan, started, actor, isRetry, state, workflowUrl }: ShownRun): string {
   const start = `${isRetry ? "retried" : "started"}${actor === undefined ? "" : ` by ${plain(actor)}`}`;
   const result = workflowUrl === undefined ? state : `[${state}](${workflowUrl})`;
-  const cause = reason === undefined ? "" : `, ${plain(reason)}`;
-  return `- ${plan}, ${start} at ${utcText(Date.parse(started))}: ${result}${cause}`;
+  return `- ${plan}, ${start} at ${utcText(Date.parse(started))}: ${result}`;
 }
 
-function deviceLines({ devices, deviceCount }: ShownChange, { errors }: AttemptFacts): readonly string[] {
+function deviceLines({ devices, deviceCount }: ShownChange, { failed }: AttemptFacts): readonly string[] {
   const lines = devices.map(
-    ({ id, name, message }) => `- ${plain(name)}: ${plain(message)}${errorText(errors.get(id))}`,
+    ({ id, name, message }) => `- ${plain(name)}: ${plain(message)}${failedText(failed.has(id))}`,
   );
   const more = deviceCount - devices.length;
   return [...lines, ...(more === 0 ? [] : [`- and ${String(more)} more`])];
 }
 
-function errorText(error: string | undefined): string {
-  return error === undefined ? "" : `. Last error: ${plain(error)}`;
+function failedText(hasFailed: boolean): string {
+  return hasFailed ? ". The last attempt failed" : "";
 }

@@ -42,7 +42,7 @@ export function captionOf({ stored, input }: Pick<ShownPlan, "stored" | "input">
 }
 
 export function planDetails(plan: ShownPlan, waitingFor: string | undefined): string {
-  const { input, state, child, reason } = plan;
+  const { input, state, child } = plan;
   const paragraphs = [heading(`Plan ${input.plan}`, captionOf(plan)), `State: **${state}** (${extentText(plan)})`];
   if (input.retry !== undefined && input.source.kind !== "procedure")
     paragraphs.push(`Retried by ${plain(input.retry.actor)} on ${counted(input.source.devices.length, "device")}`);
@@ -52,7 +52,6 @@ export function planDetails(plan: ShownPlan, waitingFor: string | undefined): st
   if (child !== undefined) paragraphs.push(childText(plan, child));
   const hasReport = input.source.kind !== "procedure" && (child !== undefined || plan.outcomes.length > 0);
   if (hasReport) paragraphs.push(...reportParagraphs(wholeReport(plan)));
-  else if (typeof reason === "string") paragraphs.push(`Reason: ${plain(reason)}`);
   if (plan.stored !== undefined) paragraphs.push(`For details and next steps, run: \`tenure plan show ${input.plan}\``);
   return paragraphs.join("\n\n");
 }
@@ -88,7 +87,7 @@ function wholeReport(plan: ShownPlan): ApplyReport {
     counts.applied += stored.devices - input.source.devices.length - others.failed;
     counts.failed += others.failed;
   }
-  return { ...report, counts, reason: plan.reason ?? report.reason };
+  return { ...report, counts };
 }
 
 function outcomeReport({ outcomes, names, reported, finalCounts }: ShownPlan): ApplyReport {

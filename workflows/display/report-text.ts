@@ -43,7 +43,7 @@ export function heading(subject: string, caption: PlanCaption | undefined): stri
   return `**${subject}**${title}${author}`;
 }
 
-export function reportParagraphs({ counts, retrying, step, waitingFor, reason, devices }: ApplyReport): string[] {
+export function reportParagraphs({ counts, retrying, step, waitingFor, devices }: ApplyReport): string[] {
   let progress = countsText(counts);
   if (devices.some(({ standing, failure }) => standing === "failed" && failure === undefined))
     progress += " or aborted";
@@ -51,18 +51,15 @@ export function reportParagraphs({ counts, retrying, step, waitingFor, reason, d
   const paragraphs = [`Progress: ${progress}`];
   if (step !== undefined) paragraphs.push(`Step: ${plain(step)}`);
   if (waitingFor !== undefined) paragraphs.push(`Waits for ${plain(waitingFor)}`);
-  if (reason !== undefined) paragraphs.push(`Reason: ${plain(reason)}`);
   const lines = [...devices].sort((a, b) => byUrgency(a, b) || compareNames(a.name, b.name)).map(deviceLine);
   if (lines.length === SHOWN_DEVICES && counts.devices > SHOWN_DEVICES)
     lines.push(`- and ${counts.devices - SHOWN_DEVICES} more`);
   return [...paragraphs, lines.join("\n")];
 }
 
-function deviceLine({ name, status, standing, failure, message }: ShownDevice): string {
+function deviceLine({ name, status, standing, failure }: ShownDevice): string {
   const parts = [plain(status)];
   if (standing === "retrying") parts.push("**being retried**");
-  if (failure !== undefined)
-    parts.push(`${plain(failure.step)} attempt ${failure.attempt} failed: ${plain(failure.reason)}`);
-  if (message !== undefined && message !== failure?.reason) parts.push(plain(message));
+  if (failure !== undefined) parts.push(`${plain(failure.step)} attempt ${failure.attempt} failed`);
   return `- ${plain(name)}: ${parts.join("; ")}`;
 }

@@ -1,10 +1,11 @@
-/** Temporal's UI renders details and summaries as Markdown. Text from people and devices must not become markup. */
+/**
+ * Temporal's UI renders details and summaries as Markdown, so names and titles must not become markup. These texts are not
+ * encrypted. They never quote an error or a reason, which can hold addresses, credential references and configuration.
+ */
 import { cutText } from "../../contract/temporal/cut-outcomes.ts";
 import { markdownText } from "../../plan/review/markdown.ts";
 
 const TEXT_CHARACTERS = 400;
-/** The timeline clips the start of a long label, which has the device and the attempt. */
-const REASON_CHARACTERS = 60;
 /** Temporal's documented limit for a summary. */
 const SUMMARY_BYTES = 200;
 
@@ -39,7 +40,7 @@ function withinBytes(bytes: number, cut: (limit: number) => string): string {
   }
 }
 
-/** `prepare r1, attempt 3: lock denied`. The reason is the error of the attempt before. */
-export function attemptText(action: string, attempt: number, reason: string): string {
-  return `${action}, attempt ${attempt}: ${shortText(reason, REASON_CHARACTERS)}`;
+/** `prepare r1, attempt 3: lock denied`. The cause is Tenure's fixed name for the error of the attempt before. */
+export function attemptText(action: string, attempt: number, cause?: string): string {
+  return `${action}, attempt ${attempt}${cause === undefined ? "" : `: ${cause}`}`;
 }

@@ -16,7 +16,7 @@ import {
 import { BATCH_RESULTS_SIGNAL, type BatchActivities, type CallResult } from "../../contract/activities/batch.ts";
 import { chunksOf } from "../../contract/list.ts";
 import { backoffMs } from "../backoff.ts";
-import { failureText, isUnserved } from "../failure-text.ts";
+import { isUnserved } from "../failure-text.ts";
 import { attemptText, named } from "../display/ui-text.ts";
 import { untilIdle } from "../until-idle.ts";
 
@@ -63,7 +63,7 @@ async function callInBatch(input: ActivityInput, next: (input: ActivityInput) =>
   const { options } = input;
   const maximumAttempts = (options.retry?.maximumAttempts ?? Infinity) - 1;
   if (maximumAttempts === 0 || isFinal(answer.error, options)) throw answer.error;
-  const attempt = attemptText(options.activityId ?? input.activityType, 2, failureText(answer.error).message);
+  const attempt = attemptText(options.activityId ?? input.activityType, 2);
   await sleep(backoffMs(0), named(`wait before ${attempt}`));
   return next({ ...input, options: { ...options, ...named(attempt), retry: { ...options.retry, maximumAttempts } } });
 }

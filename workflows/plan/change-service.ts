@@ -39,7 +39,6 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
     // A client may start a preview without options.
     agent: (input as Partial<ChangeServiceInput>).options?.agent,
     scope: input.scope,
-    limitsSecretRefs: input.limitsSecretRefs,
     refusesUnpredicted: input.mode === "record" && input.options.unmatchedLines === undefined,
   });
   upsertSearchAttributes({

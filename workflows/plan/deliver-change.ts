@@ -34,8 +34,8 @@ interface ChangeRun {
   /** The journal has changed since the server was last asked. */
   isWoken: boolean;
   isCancelled: boolean;
-  /** By the key of an attempt, its last error. */
-  readonly errors: Map<string, string>;
+  /** The keys of the attempts that failed last time. */
+  readonly failed: Set<string>;
 }
 
 const PAUSE_MS = { first: 10_000, longest: 300_000 };
@@ -43,7 +43,7 @@ const ATTEMPTS_AT_ONCE = 20;
 const NO_ROUNDS: Rounds = { count: 0, nextAt: 0, attemptCount: 0 };
 
 export function deliverChange({ change, rounds = NO_ROUNDS }: DeliverChangeInput): Promise<void> {
-  const run: ChangeRun = { change, rounds, isWoken: false, isCancelled: false, errors: new Map() };
+  const run: ChangeRun = { change, rounds, isWoken: false, isCancelled: false, failed: new Set() };
   setHandler(defineSignal(CHANGE_SIGNAL), () => {
     run.isWoken = true;
   });
@@ -93,14 +93,14 @@ function isWoken(run: ChangeRun): boolean {
 }
 
 async function perform(run: ChangeRun, { comparisons, attempts, attemptCount }: ChangeStep): Promise<void> {
-  if (attemptCount === 0) run.errors.clear();
+  if (attemptCount === 0) run.failed.clear();
   for (const comparison of comparisons) await compareState(comparison);
   await inWindows(attempts, ATTEMPTS_AT_ONCE, async (attempt) => {
-    const error = run.isCancelled ? undefined : await tryToPlan(attempt);
-    if (error === undefined) run.errors.delete(attempt.key);
-    else run.errors.set(attempt.key, error);
+    const isDone = run.isCancelled || (await tryToPlan(attempt));
+    if (isDone) run.failed.delete(attempt.key);
+    else run.failed.add(attempt.key);
     // A new plan is news, also before the server's signal comes.
-    if (error === undefined) run.isWoken = true;
+    if (isDone) run.isWoken = true;
   });
 }
 
@@ -124,7 +124,7 @@ async function rest(run: ChangeRun, { attemptCount, waitMs = Infinity }: ChangeS
 
 function show(run: ChangeRun, step: ChangeStep): void {
   const nextAttempt = step.attemptCount > 0 && run.rounds.nextAt > workflowNow() ? run.rounds.nextAt : undefined;
-  setCurrentDetails(changeDetails(run.change, step, { errors: run.errors, nextAttempt }));
+  setCurrentDetails(changeDetails(run.change, step, { failed: run.failed, nextAttempt }));
 }
 
 /** Temporal's list shows how the change ended. */

@@ -27,10 +27,8 @@ export interface MadePlan {
 export async function makePlan(run: PlanRun, draft?: true): Promise<MadePlan> {
   const { input } = run;
   const { options } = input;
-  const { source, direction, paths, proposal, sections, unreachable, accepted, routes, emptyPath } = await readPlan(
-    run,
-    input.source,
-  );
+  const { source, direction, paths, proposal, sections, unreachable, accepted, routes, links, emptyPath } =
+    await readPlan(run, input.source);
   const [silent] = byName(unreachable);
   if (silent !== undefined && options.policy === "all-or-nothing")
     throw unreachableFailure(silent, unreachable, sections.length > 0 && mayBePerDevice(source, options));
@@ -64,6 +62,7 @@ export async function makePlan(run: PlanRun, draft?: true): Promise<MadePlan> {
     sections,
     unreachable,
     ...(routes && { routes }),
+    ...(links && { links }),
     submission: source.kind === "change" ? source.submission : undefined,
     follows: input.follows,
     ...(draft && { draft }),

@@ -11,6 +11,8 @@ import {
   defineUpdate,
   setHandler,
 } from "@temporalio/workflow";
+import { UNVERIFIED } from "../../contract/decision-source.ts";
+import { isUndecodable } from "../../contract/temporal/payload-converter.ts";
 import { FailureType } from "../../contract/failure.ts";
 import {
   type ApplyArgs,
@@ -161,6 +163,7 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
 
 async function approveOrRecord(run: PlanRun, args: unknown): Promise<void> {
   if (isApproveArgs(args)) await approve(run, args);
+  else if (isUndecodable(args)) await journalRefusal(run, UNVERIFIED, refused("unsigned", args.reason));
   else await journalRefusal(run, "unknown", APPROVAL_FORM);
 }
 

@@ -52,6 +52,7 @@ async function checkOne(job: DriftJob, device: string, pace: Pace = "normal"): P
         device,
         inSync: outcome.kind === "in-sync" ? "yes" : "no",
         revision: outcome.revision,
+        ...(job.isWatch && { isWatch: true }),
         ...(observation === undefined ? {} : { observation }),
         ...(outcome.scopeReport === undefined ? {} : { scopeReport: outcome.scopeReport }),
       });

@@ -3,6 +3,7 @@ import type { StateJob } from "../../contract/workflows/fleet.ts";
 import { stateControl } from "../activity-proxies.ts";
 import { failureText } from "../failure-text.ts";
 import { readEach } from "../read/read-devices.ts";
+import { readAndCompare } from "../read/second-comparison.ts";
 import type { RolloutState } from "./rollout-state.ts";
 import type { TransactionState } from "../transaction/transaction-state.ts";
 
@@ -28,8 +29,7 @@ export async function compareAgain(state: RolloutState, batch: number): Promise<
     const devices = await stateControl.devicesToCompareAgain({ plan });
     const query = { tables: true, prefixes, countsOnly: comparesState === "report" } as const;
     const job: StateJob = { kind: "state", submission: key, query, limitMs: READ_MS[comparesState] };
-    const reads = await readEach(job, devices);
-    return (await stateControl.compareAgain({ plan, reads, key })).failure;
+    return readAndCompare({ plan, key, job, devices, read: readEach });
   };
   const failure = await compare().catch((error: unknown) => failureText(error).message);
   if (failure !== undefined && comparesState === "check")

@@ -24,6 +24,7 @@ import { workflowId } from "../../contract/workflows.ts";
 import { failureText } from "../failure-text.ts";
 import { isReady, pollDevice } from "../transaction/device-readiness.ts";
 import { deviceTransaction, runTransaction } from "../transaction/apply-transaction.ts";
+import { awaitReturn } from "../transaction/await-return.ts";
 import { recoveredResult } from "../transaction/recovered-result.ts";
 import { hostedState } from "../transaction/transaction-state.ts";
 import { named } from "../display/ui-text.ts";
@@ -127,6 +128,7 @@ async function applyToDevice(state: RolloutState, target: RolloutDevice): Promis
   state.running.delete(transaction);
   noteComparisons(state, transaction);
   countResult(state, target, result, transaction.runs[0]?.lastFailure);
+  if (transaction.awaitsReturn) await awaitReturn(transaction);
 }
 
 /** `--wait-for-devices`. A batch waits for its devices; in a plan without batches they go last. False: not now. */

@@ -26,6 +26,7 @@ import { failureText } from "../failure-text.ts";
 import { keywordList } from "../keyword-list.ts";
 import { uncancellable } from "../uncancellable.ts";
 import { acquireLocks } from "../with-locks.ts";
+import { awaitReturn } from "./await-return.ts";
 import { carryOut } from "./carry-out.ts";
 import { writeAll } from "./forward-steps.ts";
 import { type TransactionState, enterStep, isAborting, newRun, newState, CANCELLED } from "./transaction-state.ts";
@@ -45,7 +46,12 @@ export async function applyTransaction({
     TenurePlan: [input.plan],
     TenureDevice: keywordList(input.devices.map(({ device }) => device)),
   });
-  return uncancellable(() => runTransaction(state, input).finally(() => state.display.close()), cancel);
+  const run = async (): Promise<ApplyTransactionResult> => {
+    const result = await runTransaction(state, input);
+    if (state.awaitsReturn) await awaitReturn(state);
+    return result;
+  };
+  return uncancellable(() => run().finally(() => state.display.close()), cancel);
 }
 
 /** The transaction of one device in a per-device plan. `common` names the attempt. */

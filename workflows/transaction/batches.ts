@@ -69,5 +69,5 @@ export function batchName(batch: readonly DeviceRun[], lead: DeviceRun | undefin
 function repeatText(verb: string, batch: readonly DeviceRun[]): string | undefined {
   const lead = batch.find(({ trouble }) => trouble !== undefined);
   if (lead?.trouble === undefined) return undefined;
-  return attemptText(`${verb} ${batchName(batch, lead)}`, lead.failures + 1, lead.briefTrouble ?? lead.trouble);
+  return attemptText(`${verb} ${batchName(batch, lead)}`, lead.failures + 1, lead.briefTrouble);
 }

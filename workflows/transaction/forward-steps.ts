@@ -21,7 +21,7 @@ import { isHistoryFull } from "../fleet/history-limit.ts";
 import { named } from "../display/ui-text.ts";
 import { deviceReason } from "../../plan/review/reason.ts";
 import { hasPatch } from "../patches.ts";
-import { readStateBefore, reportStateAfter } from "./state-report.ts";
+import { MARGIN_MS, readStateBefore, reportStateAfter } from "./state-report.ts";
 import { compareWitnesses } from "./witnesses.ts";
 
 interface Step {
@@ -88,11 +88,15 @@ export async function writeAll(state: TransactionState, token: number): Promise<
   refuseLongChecks(state, checked);
   // A write begins with the checks of the preflight, which is enough for a single one.
   await runStep(startPass(), PREFLIGHT, writing.length > 1 ? runs : runs.filter(({ operations }) => operations === 0));
-  await runStep(startPass(), BASELINE, checked);
+  const baselines = runStep(startPass(), BASELINE, checked);
+  // Prefixes come and go, so the first reads of all devices must be from about the same moment.
+  const hasReach = checked.some((run) => run.hasReach);
+  if (hasReach) await Promise.all([baselines, requireWitnesses(startPass(), baselines)]);
+  else await baselines;
   // Without this test, the awaits alone could reorder the commands in the replay of an earlier release's rollout.
   const comparesState = runs.some(({ stateTiming }) => stateTiming !== undefined);
   if (comparesState) {
-    await requireWitnesses(startPass());
+    if (!hasReach) await requireWitnesses(startPass());
     await readStateBefore(state, token);
   }
 
@@ -106,7 +110,10 @@ export async function writeAll(state: TransactionState, token: number): Promise<
   // A later write may have cut off a device that was verified earlier.
   const hasCommitted = ofClass("two-phase").length < writing.length;
   if (writing.length > 1 && hasCommitted) await runStep(pass, VERIFY, writing);
-  if (checked.length > 0 && !isAborting(state)) await awaitHealth(pass, checked);
+  if (checked.length > 0 && !isAborting(state)) {
+    await awaitHealth(pass, checked);
+    state.awaitsReturn = isAborting(state) && hasReach;
+  }
   if (comparesState) await reportStateAfter(state, token, pass.deadline);
   // A check may have passed only because a device lost the change.
   const isOutdated = checked.length > 0 || (hasCommitted && writing.length === 1);
@@ -122,18 +129,28 @@ function refuseLongChecks(state: TransactionState, runs: readonly DeviceRun[]): 
   if (reason !== undefined) state.abort ??= { kind: "aborted", reason };
 }
 
-async function requireWitnesses({ state, deadline }: Pass): Promise<void> {
-  const problem = await compareWitnesses(state, { side: "before", checked: true, until: deadline });
+async function requireWitnesses({ state, deadline }: Pass, beside?: Promise<void>): Promise<void> {
+  const { failure: problem } = await compareWitnesses(state, {
+    side: "before",
+    checked: true,
+    until: deadline,
+    beside,
+  });
   if (problem !== undefined)
     state.abort ??= { kind: "aborted", reason: `health check unreadable before the change: ${problem}` };
 }
 
 /** False while a witness has lost something. That is final once the state check has no settling time left. */
 async function witnessesPass({ state, deadline, elapsedMs = 0 }: Pass): Promise<boolean> {
-  const failure = await compareWitnesses(state, { side: "after", checked: true, until: deadline });
+  const { failure, settleSeconds } = await compareWitnesses(state, {
+    side: "after",
+    checked: true,
+    until: deadline,
+    elapsedMs,
+  });
   if (failure === undefined) return true;
   const timings = state.runs.flatMap(({ checksState, stateTiming }) => (checksState && stateTiming) ?? []);
-  if (elapsedMs >= longestTiming(timings).settleSeconds * 1000)
+  if (elapsedMs >= (settleSeconds ?? longestTiming(timings).settleSeconds) * 1000)
     state.abort ??= { kind: "aborted", reason: `health check failed: ${failure}` };
   return false;
 }
@@ -155,11 +172,30 @@ async function awaitHealth(pass: Pass, runs: readonly DeviceRun[]): Promise<void
   const unreachable = new Map<DeviceRun, number>();
   const settledAt = start + settleSeconds * 1000;
   let passingSince: number | undefined = writtenAt;
+  let witnessedAfterMs = 0;
+  const marginMs = Math.min(MARGIN_MS, (deadline - start) / 2);
   for (let round = 0; !isAborting(state); round += 1) {
     const readAt = workflowNow();
     const timed = { ...pass, elapsedMs: readAt - start };
     const open = await Promise.all(batchesOf(runs).map((batch) => runAttempt(timed, HEALTH, batch, unreachable)));
-    const isWitnessed = state.runs.every(({ witnesses }) => witnesses === undefined) || (await witnessesPass(timed));
+    const evidenceMs = 1000 * Math.max(...runs.map(({ evidenceSeconds = 0 }) => evidenceSeconds));
+    // Without a loss, the change is confirmed in time, and its outcome names what has not shown that it works.
+    // Slow devices need longer for the last round and the verification.
+    const evidenceAt = Math.min(start + evidenceMs, deadline - Math.max(marginMs, 4 * (workflowNow() - readAt)));
+    const isAwaiting = open.flat().length === 0 && readAt < evidenceAt;
+    // A long wait for evidence reads the witnesses less and less often, unless they have lost something.
+    const hasLosses = runs.some(({ lostPrefixes }) => lostPrefixes);
+    const skipsWitnesses =
+      isAwaiting && !hasLosses && passingSince !== undefined && timed.elapsedMs < 2 * witnessedAfterMs;
+    if (!skipsWitnesses) witnessedAfterMs = timed.elapsedMs;
+    const hasWitnesses = hasLosses || state.runs.some(({ witnesses }) => witnesses !== undefined);
+    const isWitnessed = !hasWitnesses || skipsWitnesses || (await witnessesPass(timed));
+    if (isWitnessed && isAwaiting) {
+      passingSince ??= readAt;
+      const pauseMs = Math.min(evidenceAt - workflowNow(), Math.max(2_000, Math.min(timed.elapsedMs / 4, 5_000)));
+      await pause(pauseMs, `wait for the sessions and routes of ${batchName(runs)}`);
+      continue;
+    }
     if (isWitnessed && open.flat().length === 0) {
       passingSince ??= readAt;
       const holdMs = 1000 * Math.max(...runs.map(({ holdSeconds = 0 }) => holdSeconds));
@@ -214,6 +250,8 @@ function runAttempt(
     for (const [index, run] of asked.entries()) {
       const result = results[index];
       if (result?.kind === "done") run.holdSeconds = result.holdSeconds;
+      if (result?.kind === "done") run.evidenceSeconds = result.evidenceSeconds;
+      run.lostPrefixes = result?.kind === "done" ? result.lostPrefixes : undefined;
       if (result?.kind === "done" && step.activity === "writeDevices") run.isWritten = true;
       if (isAttempted && result !== undefined && result.kind !== "done") noteFailure(run, step.verb, result.message);
     }

@@ -28,7 +28,7 @@ export async function recoverTransaction(input: RecoverTransactionInput): Promis
   if (!recoverable) return;
   enterStep(state, "recovering");
   const unresolved = state.runs.find(({ outcome }) => outcome?.kind === "unknown");
-  const attempt = attemptText("recovery", round + 2, unresolved?.lastFailure?.reason ?? "a device is unresolved");
+  const attempt = attemptText("recovery", round + 2, unresolved?.briefTrouble);
   await condition(() => state.wakeUps > 0, backoffMs(round + 2, LONGEST_PAUSE_MS), named(`wait before ${attempt}`));
   await continueAsNew<typeof recoverTransaction>({ ...input, round: round + 1 });
 }

@@ -17,7 +17,7 @@ import { graph, writeTo } from "../activity-proxies.ts";
 import { backoffMs } from "../backoff.ts";
 import { failureText } from "../failure-text.ts";
 import { withLocks } from "../with-locks.ts";
-import { attemptText, named, plain } from "../display/ui-text.ts";
+import { attemptText, named } from "../display/ui-text.ts";
 
 /** About a quarter of an hour. */
 const RETRIES = 8;
@@ -29,22 +29,19 @@ export async function saveDevice(input: SaveDeviceInput): Promise<SaveResult> {
   const { device, mode } = input;
   upsertSearchAttributes({ TenureDevice: [device], TenurePhase: ["saving"] });
   if (mode === "once") return saveOnce(input, 0);
-  let reason = "the save after the commit failed";
   let retries = RETRIES;
   for (let retry = 1; ; retry += 1) {
-    const repeat = attemptText("save", retry + 1, reason);
-    setCurrentDetails(`Attempt ${retry} of ${retries + 1} to save failed: ${plain(reason)}`);
+    const repeat = attemptText("save", retry + 1);
+    setCurrentDetails(`Attempt ${retry} of ${retries + 1} to save failed`);
     await sleep(backoffMs(retry + 1, LONGEST_PAUSE_MS), named(`wait before ${repeat}`));
     try {
       const result = await saveOnce(input, retry, repeat);
       if (result.kind !== "failed" || retry === retries) return result;
-      reason = result.message;
     } catch (error) {
-      const { type, message, details } = failureText(error);
+      const { type, details } = failureText(error);
       if (wasNotTried(details)) retries = Math.min(retries + 1, MAX_RETRIES);
       // A rejected login is repeated too: the state of the credential decides whether it is sent.
       if (type === FailureType.hostKey || retry === retries) throw error;
-      reason = message;
     }
   }
 }
@@ -60,6 +57,7 @@ function saveOnce(input: SaveDeviceInput, attempt: number, repeat?: string): Pro
     const result = await writeTo(`save ${reference.name}`, [reference], { repeat }).saveRunning({
       device: reference,
       token,
+      plan: input.plan,
     });
     const startedBy = input.mode === "retry" || input.isTest === true ? "tenure" : "user";
     await graph.recordSaving({ device, result, startedBy });

@@ -11,7 +11,7 @@ import { compareWitnesses } from "./witnesses.ts";
 /** For one read of all devices. */
 const READ_MS = 20_000;
 /** Of the time until the decision is due, this much is left alone. */
-const MARGIN_MS = 60_000;
+export const MARGIN_MS = 60_000;
 const PAUSE_MS = 3_000;
 
 interface Round {
@@ -61,7 +61,7 @@ async function readAll(
   const witnessed = compareWitnesses(state, { side, checked: false, until }).catch(() => undefined);
   const batches = runs.length === 0 ? [] : batchesOf(runs);
   const unsettled = (await Promise.all(batches.map((batch) => readBatch(round, batch)))).flat();
-  return { unsettled, isSettled: (await witnessed) === undefined && unsettled.length === 0 };
+  return { unsettled, isSettled: (await witnessed)?.failure === undefined && unsettled.length === 0 };
 }
 
 /** Returns the devices that have lost something. It waits for the activity, which would take a later step's turn at a device. */

@@ -32,6 +32,8 @@ export interface DeviceRun extends Participant {
   undoTranscript?: string | undefined;
   /** From the latest round of health checks that it passed. */
   holdSeconds?: number | undefined;
+  evidenceSeconds?: number | undefined;
+  lostPrefixes?: true | undefined;
 }
 
 export type TransactionStep =
@@ -46,6 +48,10 @@ export type TransactionStep =
   | "recovering";
 
 export interface TransactionState {
+  /** The ids of the witnesses that the default check leaves out. */
+  unreadWitnesses?: ReadonlySet<string>;
+  /** A state check has failed, so the lost state is awaited after the undo. */
+  awaitsReturn?: boolean;
   readonly input: Pick<RecoverTransactionInput, "transaction" | "plan" | "timing"> &
     Pick<ApplyTransactionInput, "test" | "testPort">;
   /** It shares a rollout's workflow, which shows the progress and takes the messages. */

@@ -247,9 +247,9 @@ function save(attempt: DeviceAttempt, note: Note): Promise<void> {
     }
     // A pause or an expired approval stops the save as it stops an edit. A calendar does not.
     await attempt.fence("save");
-    const result = await saveAfterChange(session);
+    const result = await saveAfterChange(session, await session.readRunning());
     if (result.kind === "saved") await readStartup(session, note, "save");
-    else if (result.kind === "failed") note("save", "failed", result.message);
+    else if (result.kind === "failed" || result.kind === "withheld") note("save", "failed", result.message);
     else note("save", "skipped", `saving is off for ${attempt.device.name}`);
   });
 }

@@ -6,19 +6,18 @@ import { cutText } from "../../../contract/temporal/cut-outcomes.ts";
 import { type TableSource, collectTables } from "../../../plan/state/collect-tables.ts";
 import { withPrefixLists } from "../../../plan/state/list-prefixes.ts";
 import { TABLES_FORMAT, type TablesDocument } from "../../../plan/state/state-report.ts";
-import { type StateTable, TABLE_NAMES } from "../../../plan/state/tables.ts";
+import { type StateTable, TABLE_NAMES, withoutTimers } from "../../../plan/state/tables.ts";
 import type { DeviceConnection } from "../../../providers/capability.ts";
 import { tableRules } from "../../../plan/device/profile/cli-rules.ts";
 import { canReadState, canReadTables } from "../../../providers/read-state.ts";
 import { isProviderError } from "../../../providers/error.ts";
 import { asRefusal } from "../write/step-error.ts";
+import { checkRead } from "./state-of.ts";
 
 const PROBLEM_CHARACTERS = 200;
 
-function sourceOf(connection: DeviceConnection, model: DeviceModel): TableSource {
-  if (canReadTables(connection)) return connection.tableSource();
-  if (!canReadState(connection)) return () => undefined;
-  return yangTableSource(model, (path) => connection.readState(model.schema, path));
+export function sourceOf(connection: DeviceConnection, model: DeviceModel): TableSource {
+  return canReadState(connection) ? checkRead(connection, model).tables : () => undefined;
 }
 
 /** If not, a login would be of no use. */
@@ -31,9 +30,11 @@ export function hasTables(model: DeviceModel): boolean {
 
 export interface TablesRequest {
   readonly describe: (error: unknown) => string;
+  /** The read that the other checks of the round use. Default: a new one. */
+  readonly tables?: TableSource | undefined;
   /** Those that the check names. */
   readonly prefixes?: readonly string[] | undefined;
-  /** For a read that must be quick, such as that of a report which nobody has asked for. */
+  /** For a read that must be quick, such as the second one of a rollout that only reports. */
   readonly countsOnly?: boolean | undefined;
 }
 
@@ -45,7 +46,7 @@ export async function readTables(
 ): Promise<readonly StateTable[]> {
   const { prefixes: named = [], countsOnly = false } = request;
   const describe = (error: unknown): string => problemText(request.describe(error));
-  const tables = await collectTables(sourceOf(connection, model), describe);
+  const tables = await collectTables(request.tables ?? sourceOf(connection, model), describe);
   const source = canReadTables(connection) && !countsOnly ? connection.prefixSource?.() : undefined;
   return source === undefined ? tables : withPrefixLists(tables, { source, named, describe });
 }
@@ -65,5 +66,5 @@ export function problemText(message: string): string {
 }
 
 export function tablesDocument({ id, name }: DeviceReference, tables: readonly StateTable[]): TablesDocument {
-  return { format: TABLES_FORMAT, device: id, name, time: new Date().toISOString(), tables };
+  return { format: TABLES_FORMAT, device: id, name, time: new Date().toISOString(), tables: withoutTimers(tables) };
 }

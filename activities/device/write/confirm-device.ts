@@ -68,7 +68,7 @@ async function readBack(session: WriteSession): Promise<void> {
 
 async function finishApplied(session: WriteSession, running: Snapshot, verdict: FinalVerdict): Promise<void> {
   const { attempt } = session;
-  const saving = await saveAfterChange(session);
+  const saving = await saveAfterChange(session, running);
   if (saving.kind === "failed" && attempt.progress.saving === undefined) {
     // The cause may be a reboot, which loses the change too. If the session is gone, the next attempt reads back first.
     await attempt.report({ state: "confirmed", saving });

@@ -8,6 +8,8 @@ import { refuseOtherModules } from "../device-documents.ts";
 import { checkStaged, discardOwn, discardingOnError, foreignEdits, stage } from "./candidate.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { refuseNewSessionRisk } from "./session-check.ts";
+import { unmanagedChanges } from "../../../plan/device/scope/unmanaged-changes.ts";
+import { readFingerprints } from "../../../server/inventory/devices/accepted-unmanaged.ts";
 import { StepError } from "./step-error.ts";
 import { type WriteSession, lockTargets, tryLocks, withReadSession, withWriteSession } from "./write-session.ts";
 import { fewReasons, reasonsLine } from "../../../plan/review/reason.ts";
@@ -116,10 +118,23 @@ async function refuseStale(attempt: DeviceAttempt, running: Snapshot): Promise<v
   throw new StepError("stale", reasonsLine(reasons), reasons[0]?.code);
 }
 
-/** Unrelated changes that the plan allows become part of the state to verify against, and to return to. */
+/**
+ * Unrelated changes that the plan allows become part of the state to verify against, and to return to. A read with
+ * other unmanaged nodes is kept too, so that the write is not taken for their cause.
+ */
 async function rebase(attempt: DeviceAttempt, running: Snapshot): Promise<void> {
   const { base, approved, job } = attempt;
-  if (job.unrelated === "refuse" || changesSince(base, base.planned, running).length === 0) return;
+  const hasChanged = job.unrelated !== "refuse" && changesSince(base, base.planned, running).length > 0;
+  if (!hasChanged && !(await hasOtherUnmanaged(attempt, running))) return;
   await attempt.report({ before: await attempt.keep(running) });
-  attempt.base = rebased(approved, running.tree);
+  if (hasChanged) attempt.base = rebased(approved, running.tree);
+}
+
+export async function hasOtherUnmanaged(
+  { approved, device, services }: DeviceAttempt,
+  { read }: Snapshot,
+): Promise<boolean> {
+  const { documents } = services;
+  const planned = await readFingerprints((digest) => documents.get(digest), approved.plannedScope);
+  return unmanagedChanges(planned, await documents.unmanagedFingerprints(device, approved.profile, read)).length > 0;
 }

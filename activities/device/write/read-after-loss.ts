@@ -36,7 +36,8 @@ export function readAfterLoss(attempt: DeviceAttempt): Promise<void> {
       const isDirect = attempt.progress.commitClass === "direct";
       return { verdict: judgeAfterLoss(attempt.base, { live, isConfirmed, wasPending, isDirect }), running: live };
     });
-    if (verdict.kind === "applied" && isConfirmed) await attempt.report({ saving: await saveAfterChange(session) });
+    if (verdict.kind === "applied" && isConfirmed)
+      await attempt.report({ saving: await saveAfterChange(session, running) });
     else if (verdict.kind === "applied") attempt.warn(MAY_BE_UNSAVED);
     await finish(attempt, { ...verdict, running });
   });

@@ -1,20 +1,26 @@
-/** Saving the running configuration. A failure is a result: the change is applied either way. */
+/** Saving the running configuration. A failure is a result: the change stays in effect either way. */
 import { cutText } from "../../../contract/temporal/cut-outcomes.ts";
-import type { DeviceLock } from "../../../contract/activities/transaction.ts";
+import type { DeviceLock, SaveQuestion, SaveRequest } from "../../../contract/activities/transaction.ts";
 import type { DeviceReference } from "../../../contract/device-reference.ts";
 import type { SaveResult } from "../../../contract/transaction-record.ts";
+import { verifyExpected } from "../../../plan/apply/verify-change.ts";
 import { isSavingEnabled } from "../../../plan/device/profile/write-rules.ts";
+import { isKeptDrift } from "../../../plan/finding.ts";
 import { isProviderError } from "../../../providers/error.ts";
 import { type Saving, type WriteReply, writerOf } from "../../../providers/write.ts";
 import { withDevice, withOverrides } from "../device-session.ts";
-import type { WriteServices } from "./device-attempt.ts";
+import { type DeviceAttempt, type Snapshot, type WriteServices, errorText } from "./device-attempt.ts";
 import { freshAnswer } from "./fresh-answer.ts";
+import { hasOtherUnmanaged } from "./preflight.ts";
 import type { WriteSession } from "./write-session.ts";
 
 const NOT_SAVED = "not saved, the change will not survive a reboot";
 
 /** Saves if the approved plan says so. Plans of version 0.1 do not say. */
-export async function saveAfterChange({ attempt, writer: { saving } }: WriteSession): Promise<SaveResult> {
+export async function saveAfterChange(
+  { attempt, writer: { saving } }: WriteSession,
+  running: Snapshot,
+): Promise<SaveResult> {
   const {
     device,
     base: { section, profile },
@@ -26,7 +32,12 @@ export async function saveAfterChange({ attempt, writer: { saving } }: WriteSess
       kind: "disabled",
       message: `${NOT_SAVED}: saving is off for ${device.name}. Run: tenure device save ${device.name}`,
     };
-  if (!("save" in saving)) return save(device, saving);
+  if (!("save" in saving)) {
+    const result = await save(device, saving);
+    return result.kind !== "saved" && section.write?.saving === "saved" ? { ...result, kind: "failed" } : result;
+  }
+  const obstacle = await checkBeforeSave(attempt, running);
+  if (obstacle !== undefined) return obstacle;
   // A late save could make a later transaction's unconfirmed change survive a reboot.
   return attempt.fencedSave(() =>
     save(device, saving, (reply) => {
@@ -35,20 +46,43 @@ export async function saveAfterChange({ attempt, writer: { saving } }: WriteSess
   );
 }
 
-export async function saveRunning(
-  services: WriteServices,
-  device: DeviceReference,
-  token: number | undefined,
-): Promise<SaveResult> {
-  const { profile } = await services.documents.knowledgeOf(device);
-  return withDevice({ ...services, device, profile }, async (connection) =>
-    token === undefined || (await fenceSave(services, { device: device.id, token }))
-      ? save(device, writerOf(connection, withOverrides(profile, device))?.saving ?? { method: "none" })
-      : {
-          kind: "failed",
-          message: `${NOT_SAVED}: the lock of ${device.name} was lost. Run: tenure device save ${device.name}`,
-        },
-  );
+/** The usual case needs nothing from the graph database: the plan found no drift, and none has appeared. */
+async function checkBeforeSave(attempt: DeviceAttempt, running: Snapshot): Promise<SaveResult | undefined> {
+  const { approved, services, job } = attempt;
+  const mayHaveDrift =
+    approved.section.findings.some(isKeptDrift) ||
+    verifyExpected(approved, running).mismatches.length > 0 ||
+    (await hasOtherUnmanaged(attempt, running));
+  if (!mayHaveDrift) return undefined;
+  const { observation } = await attempt.store(running);
+  // The change is confirmed, so it must not wait for the graph database. A retry asks again.
+  return withheldSave(services, { observation, plan: job.plan }).catch((error: unknown) => ({
+    kind: "failed",
+    message: `${NOT_SAVED}: the check for drift failed: ${cutText(errorText(error), 400)}. Run: tenure device save ${attempt.device.name}`,
+  }));
+}
+
+async function withheldSave({ owner }: WriteServices, question: SaveQuestion): Promise<SaveResult | undefined> {
+  const refusal = await owner.saveRefusal(question);
+  return refusal === undefined ? undefined : { kind: "withheld", message: `not saved: ${refusal}` };
+}
+
+export async function saveRunning(services: WriteServices, { device, token, plan }: SaveRequest): Promise<SaveResult> {
+  const knowledge = await services.documents.knowledgeOf(device);
+  const { profile } = knowledge;
+  return withDevice({ ...services, device, profile }, async (connection) => {
+    const saving = writerOf(connection, withOverrides(profile, device))?.saving ?? { method: "none" };
+    if ("save" in saving) {
+      const { observation } = await services.documents.observe(device, connection, knowledge);
+      const withheld = await withheldSave(services, { observation, plan });
+      if (withheld !== undefined) return withheld;
+    }
+    if (token === undefined || (await fenceSave(services, { device: device.id, token }))) return save(device, saving);
+    return {
+      kind: "failed",
+      message: `${NOT_SAVED}: the lock of ${device.name} was lost. Run: tenure device save ${device.name}`,
+    };
+  });
 }
 
 /** False if the lock is lost. The announcement comes first, so that the next holder of the lock finds it. */

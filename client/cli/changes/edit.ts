@@ -1,7 +1,8 @@
 /** `set`, `delete` and `load`. */
 import type { Command } from "commander";
 import type { EditRequest } from "../../../contract/api/changes/requests.ts";
-import { readTextFile } from "../../text-file.ts";
+import { usageError } from "../../cli-error.ts";
+import { type TextFile, readTextFile } from "../../text-file.ts";
 import { type ChangeFlags, changeFlags, changeOptions, followChange } from "./change.ts";
 import type { ExitCode } from "../exit-code.ts";
 import { type CliRun, type CommandCall, addCommand, argument, option, optionGroup, repeated } from "../command.ts";
@@ -69,12 +70,14 @@ export function addEdit(program: Command, cli: CliRun): void {
   });
 
   addCommand<LoadFlags>(program, cli, {
-    usage: "load <device> <file>",
+    usage: "load <device> <file> [more...]",
     summary:
-      "Plan merging an XML, JSON, YAML or CLI text file into the configuration. DEVICE is a name, a list such as r1,r2, or a selector.",
+      "Plan merging an XML, JSON, YAML or CLI text file into the configuration. DEVICE is a name, a list such as r1,r2, or a selector. " +
+      "More pairs of DEVICE and FILE give other devices their own files, in the same plan.",
     examples: [
       "tenure load r1 ports.xml",
       "tenure load mx1,mx2 ticket.set",
+      "tenure load spine1 spine1.cfg leaf1 leaf1.cfg",
       "tenure load role=leaf vlans.yaml --replace /vlans",
       "tenure load sw1 port.cfg --into network/",
     ],
@@ -97,10 +100,22 @@ function planningFlags(): string[] {
 async function load(call: CommandCall<LoadFlags>): Promise<ExitCode> {
   const { session, args, options } = call;
   const { replace, into, preview } = options;
-  const file = await readTextFile(argument(args, 1), INPUT_LIMITS.load);
-  if (into === undefined) return submit(call, { kind: "load", file, replace });
+  const files = await readFiles(args);
+  if (into === undefined) return submit(call, { kind: "load", ...files, replace });
   const { loadInto } = await import("../pulls/pull.ts");
-  return loadInto(session, { devices: [argument(args, 0)], file, replace }, { into, preview });
+  return loadInto(session, { devices: [argument(args, 0)], ...files, replace }, { into, preview });
+}
+
+/** The arguments are pairs of devices and a file. */
+async function readFiles(args: readonly string[]): Promise<Pick<Extract<Edit, { kind: "load" }>, "file" | "also">> {
+  if (args.length % 2 === 1)
+    throw usageError(`${args.at(-1)} is not part of a pair. Write: tenure load DEVICE FILE DEVICE FILE`);
+  if (args.filter((each) => each === "-").length > 1) throw usageError("only one file can be standard input");
+  const read = (index: number): Promise<TextFile> => readTextFile(argument(args, index), INPUT_LIMITS.load);
+  const file = await read(1);
+  const also = [];
+  for (let at = 2; at < args.length; at += 2) also.push({ devices: [argument(args, at)], file: await read(at + 1) });
+  return also.length === 0 ? { file } : { file, also };
 }
 
 function insertOf({ first, last, before, after }: SetFlags): Extract<Edit, { kind: "set" }>["insert"] {

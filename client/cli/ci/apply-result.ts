@@ -3,17 +3,19 @@ import type { CiJobView } from "../../../contract/api/ci/views.ts";
 import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
 import { ExitCode } from "../exit-code.ts";
-import { exitCodeOfState } from "../plans/plan-text.ts";
+import { atRiskLines, exitCodeOfPlan } from "../plans/plan-text.ts";
 
-export function applyExitCode({ state }: PlanDetail, view: CiJobView): ExitCode {
+export function applyExitCode(plan: PlanDetail, view: CiJobView): ExitCode {
   if (view.blockers !== undefined || view.incomplete !== undefined) return ExitCode.failed;
-  if (view.unsent === true) return ExitCode.waiting;
+  if (view.unsent === true || view.unsaved !== undefined) return ExitCode.waiting;
   if (view.late !== undefined || view.sentBy !== undefined) return ExitCode.ok;
-  return FINAL_PLAN_STATES.has(state) ? exitCodeOfState(state) : ExitCode.waiting;
+  // Before the merge, a waiting resource leaves the change pending, and the status a success.
+  if (view.reported === PlanState.applied && plan.change?.status === "pending") return ExitCode.ok;
+  return FINAL_PLAN_STATES.has(plan.state) ? exitCodeOfPlan(plan) : ExitCode.waiting;
 }
 
 export function applyLines(plan: PlanDetail, view: CiJobView): readonly string[] {
-  const { late, unsent, sentBy, incomplete, blockers = [] } = view;
+  const { late, unsent, unsaved, sentBy, incomplete, blockers = [] } = view;
   const lines = [stateText(plan, view)];
   if (sentBy !== undefined) lines.push(`Its change was applied later, by ${sentBy.join(", ")}.`);
   if (late !== undefined) {
@@ -21,6 +23,8 @@ export function applyLines(plan: PlanDetail, view: CiJobView): readonly string[]
     lines.push(`${reach} It is pending on ${late.join(", ")}.`);
   }
   if (incomplete !== undefined) lines.push(`Not complete: ${incomplete}`);
+  else if (unsaved !== undefined) lines.push(`The change is pending: ${unsaved}`);
+  else if (blockers.length === 0) lines.push(...atRiskLines(plan));
   return [...lines, ...blockers.map((each) => `Do not merge: ${each}`)];
 }
 

@@ -8,6 +8,7 @@ import { CliError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
 import { commitText } from "../output/value-text.ts";
 import { displayLines, planDisplay, reviewDocuments } from "../plans/plan-display.ts";
+import { redactedLines, redactedReview, unlessWithheld } from "../plans/redacted-review.ts";
 import type { Session } from "../session.ts";
 import { patiently } from "../wait.ts";
 import { applyExitCode, applyLines } from "./apply-result.ts";
@@ -19,6 +20,8 @@ const WAIT_SECONDS = 20;
 const SHORT_WAIT_SECONDS = 1;
 const REPORT_POLLS = 120;
 const REPORT_PAUSE_MS = 250;
+const WITHHELD_PREVIEW =
+  "This plan holds a secret in clear text, so it is not shown here. Review it in the pull request.";
 
 function readJob(session: Session, job: string, wait = 0): Promise<CiJobView> {
   return patiently(session, () => session.api.call("GET /v1/ci/jobs/:job", { params: { job }, query: { wait } }));
@@ -49,20 +52,21 @@ function warnIfUnreported(session: Session, { reportError }: CiJobView): void {
 export async function showPreview(session: Session, job: string, form: "full" | "brief" = "full"): Promise<CiJobView> {
   const view = await plannedJob(session, job);
   const { fetchPlan } = await import("../plans/plan-file.ts");
-  const documents = await fetchPlan(session, job, view.header ?? "");
-  const review = reviewDocuments({ ...documents, directories: [`${view.repository}/${view.directory}`] });
+  const documents = await unlessWithheld(fetchPlan(session, job, view.header ?? ""));
+  const review = documents && reviewDocuments({ ...documents, directories: [`${view.repository}/${view.directory}`] });
+  const warnings = [
+    ...(view.blockers ?? []),
+    ...(view.warnings ?? []),
+    ...(view.outdatedReasons ? reasonsByCause(view.outdatedReasons) : (view.outdated ?? [])).map(
+      (each) => `outdated: ${each}`,
+    ),
+  ];
   session.result(view, () =>
     paragraphs<TextLine>([
       [{ text: `Plan for ${view.directory} at ${commitText(view.commit)}`, style: "heading" }],
-      reviewText(
-        withWarnings(form === "full" ? review : briefReview(review, `tenure ci show ${job}`), [
-          ...(view.blockers ?? []),
-          ...(view.warnings ?? []),
-          ...(view.outdatedReasons ? reasonsByCause(view.outdatedReasons) : (view.outdated ?? [])).map(
-            (each) => `outdated: ${each}`,
-          ),
-        ]),
-      ),
+      review === undefined
+        ? [WITHHELD_PREVIEW, ...warnings.map((each) => `Warning: ${each}`)]
+        : reviewText(withWarnings(form === "full" ? review : briefReview(review, `tenure ci show ${job}`), warnings)),
       view.procedureNotes ?? [],
       view.review === undefined ? [] : [`${view.review.description}.`],
       [`Change digest: ${view.digest ?? ""}`, ...(view.comment === undefined ? [] : [`Comment: ${view.comment}`])],
@@ -83,12 +87,13 @@ export async function followApply(session: Session, job: string): Promise<ExitCo
   session.seen.createdPlan = planned.plan;
   const { view, plan } = await reportedOutcome(session, planned);
   const { fetchPlan } = await import("../plans/plan-file.ts");
-  const documents = await fetchPlan(session, plan.plan, plan.digest);
+  const documents = await unlessWithheld(fetchPlan(session, plan.plan, plan.digest));
+  const lines =
+    documents === undefined
+      ? redactedLines(plan, await redactedReview(session, plan), [], "text")
+      : displayLines(planDisplay(plan, documents), "text");
   session.result({ ...view, outcome: plan }, () =>
-    paragraphs<TextLine>([
-      displayLines(planDisplay(plan, documents), "text"),
-      [...view.notes, ...(view.procedureNotes ?? []), ...applyLines(plan, view)],
-    ]),
+    paragraphs<TextLine>([lines, [...view.notes, ...(view.procedureNotes ?? []), ...applyLines(plan, view)]]),
   );
   warnIfUnreported(session, view);
   return applyExitCode(plan, view);

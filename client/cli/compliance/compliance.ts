@@ -4,7 +4,7 @@ import { usageError } from "../../cli-error.ts";
 import { type AtRevisionOptions, type CliRun, addCommand, atRevision, choice, option } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
 import { printDocument } from "../output/terminal-text.ts";
-import { type RunningFlag, runningOption, runningQuery } from "../queries/running-option.ts";
+import type { RunningFlag } from "../queries/running-option.ts";
 import { type FixFlags, fixFlags, planFix, refuseFixFlags } from "./fix.ts";
 import { reportText } from "./report-text.ts";
 import { driftLines, scopeLine, verdictLine } from "../../../contract/api/compliance/report/wording.ts";
@@ -16,6 +16,7 @@ const DOCUMENTS = {
 };
 
 interface ComplianceOptions extends AtRevisionOptions, RunningFlag, FixFlags {
+  readonly desired?: true;
   readonly rule?: string;
   readonly fix?: string;
   readonly as: "text" | keyof typeof DOCUMENTS;
@@ -25,18 +26,19 @@ export function addCompliance(program: Command, cli: CliRun): void {
   addCommand<ComplianceOptions>(program, cli, {
     usage: "compliance [selector]",
     summary:
-      "Check desired state or running configuration against the compliance rules, or plan a fix. Exit code 3: a violation without a waiver. " +
+      "Check the last read of each device against the compliance rules, or plan a fix. Exit code 3: a violation without a waiver. " +
       "Otherwise 1: a result is unknown, or nothing was checked.",
     examples: [
       "tenure compliance",
       "tenure compliance role=leaf --rule ntp",
-      "tenure compliance --running",
+      "tenure compliance --desired",
       "tenure compliance site=ams --fix syslog",
       "tenure compliance --at 2030-01-31T00:00Z --as html > audit.html",
     ],
     options: [
       option("--rule <name>", "check only this rule"),
-      runningOption(),
+      option("--desired", "check or fix desired state alone").conflicts("running"),
+      option("--running", "check or fix the last read (default)").conflicts(["revision", "at"]),
       ...atRevision("desired state, or with --fix apply the fix,"),
       choice("--as <form>", "text, CSV, JUnit XML or one HTML page", ["text", ...Object.keys(DOCUMENTS)]).default(
         "text",
@@ -45,13 +47,13 @@ export function addCompliance(program: Command, cli: CliRun): void {
       ...fixFlags(),
     ],
     run: async ({ session, args: [selector], options }) => {
-      const { rule, revision, at, as, fix, running } = options;
+      const { rule, revision, at, as, fix, desired } = options;
       if (fix !== undefined && as !== "text") throw usageError(`give either --fix or --as ${as}`);
-      if (fix !== undefined) return planFix(session, { rule: fix, selector, running }, options);
+      if (fix !== undefined) return planFix(session, { rule: fix, selector, running: desired && false }, options);
       refuseFixFlags(options);
       if (session.form === "json" && as !== "text") throw usageError(`give either --json or --as ${as}`);
       const report = await session.api.call("GET /v1/compliance", {
-        query: { selector, rule, revision, at, ...runningQuery(options) },
+        query: { selector, rule, revision, at, running: desired && "false" },
       });
       if (as === "text") session.result(report, () => reportText(report));
       else {

@@ -11,7 +11,7 @@ export type FixFlags = Omit<ChangeFlags, "as">;
 interface FixScope {
   readonly rule: string;
   readonly selector: string | undefined;
-  readonly running: true | undefined;
+  readonly running: false | undefined;
 }
 
 /** The report has `--as` and `--at` too, and a fix corrects no other drift. */
@@ -20,7 +20,11 @@ export const fixFlags = (): readonly Option[] =>
 
 export function refuseFixFlags(flags: FixFlags): void {
   const values = new Map<string, unknown>(Object.entries(flags));
-  const given = fixFlags().find((each) => values.get(each.attributeName()) !== (each.negate || undefined));
+  // `--check` and `--no-check` share their value.
+  const given = fixFlags().find((each) => {
+    const value = values.get(each.attributeName());
+    return each.negate ? value === false : value !== undefined && value !== false;
+  });
   if (given !== undefined) throw usageError(`${given.long ?? given.flags} needs --fix RULE`);
 }
 

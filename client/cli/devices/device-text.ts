@@ -1,6 +1,8 @@
 /** Terminal text of `device add`, `device show` and `device probe`. */
 import { sortNaturally } from "../../../model/natural-order.ts";
 import type { ContactView, DeviceDetail, ProbeReport, DeviceView } from "../../../contract/api/devices/views.ts";
+import type { LinkView } from "../../../contract/api/links/routes.ts";
+import { endText } from "../../../analysis/links/link-text.ts";
 import { type TlsReference, formatAddress } from "../../../contract/device-reference.ts";
 import type { Discovery } from "../../../contract/module-documents.ts";
 import { scopeLines } from "../../../plan/device/scope/scope-text.ts";
@@ -13,6 +15,7 @@ import { linesText } from "../output/terminal-text.ts";
 import { missedText, readText } from "../output/running-text.ts";
 
 const SHOWN_SERVICES = 8;
+const SHOWN_LINKS = 64;
 
 /** A label and its value; left out if the value is undefined or empty. */
 type Fact = readonly [string, string | undefined];
@@ -28,7 +31,7 @@ export function addedText(detail: DeviceDetail, modules: number): string {
   ]);
 }
 
-export function deviceText(detail: DeviceDetail): string {
+export function deviceText(detail: DeviceDetail, links: readonly LinkView[] = []): string {
   const facts = factLines([
     ["name", detail.name],
     ["id", detail.id],
@@ -55,10 +58,15 @@ export function deviceText(detail: DeviceDetail): string {
   ]);
   const scope = detail.scope === undefined ? [] : scopeLines(detail.scope, Infinity);
   const warnings = section("Warnings for every change", detail.warnings ?? [], Infinity);
+  const linked = section("Links", links.map(linkText), SHOWN_LINKS);
   return (
-    linesText([...facts, ...warnings, ...discoveryLines(detail.discovery), ...scope]) +
+    linesText([...facts, ...linked, ...warnings, ...discoveryLines(detail.discovery), ...scope]) +
     conditionsText(detail.conditions)
   );
+}
+
+function linkText({ near, far, protocols }: LinkView): string {
+  return `${endText(near)} to ${far.device} ${endText(far)}${protocols.length === 0 ? "" : ` (${protocols.join(", ")})`}`;
 }
 
 function testText({ name, coveredBy }: DeviceDetail): string | undefined {

@@ -125,11 +125,13 @@ export function addDevice(program: Command, cli: CliRun): void {
 
   addCommand(device, cli, {
     usage: "show <name>",
-    summary: "Show a device's settings, profile, conditions, services and open plans.",
+    summary: "Show a device's settings, profile, links, conditions, services and open plans.",
     examples: ["tenure device show r1"],
     run: async ({ session, args }) => {
-      const detail = await session.api.call("GET /v1/devices/:device", { params: { device: argument(args, 0) } });
-      session.result(detail, () => deviceText(detail));
+      const params = { device: argument(args, 0) };
+      const detail = await session.api.call("GET /v1/devices/:device", { params });
+      const links = await session.api.call("GET /v1/devices/:device/links", { params });
+      session.result({ ...detail, links }, () => deviceText(detail, links));
       return ExitCode.ok;
     },
   });

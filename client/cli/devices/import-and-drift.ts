@@ -6,7 +6,7 @@ import type { DriftOutcome, ImportOutcome, ScopeSummary } from "../../../contrac
 import { causeText } from "../../../plan/attribute.ts";
 import type { ScopeReport } from "../../../plan/device/scope/scope-report.ts";
 import { shellWord } from "../../../plan/device/scope/scope-text.ts";
-import { findingPaths, isUndecided } from "../../../plan/finding.ts";
+import { findingPaths, isUndecided, isUnmanagedChange } from "../../../plan/finding.ts";
 import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import type { ImportReport } from "../../../services/ownership/import-report.ts";
 import { ExitCode } from "../exit-code.ts";
@@ -35,7 +35,8 @@ interface ImportOptions extends SelectionOptions {
 export function addObserve(program: Command, cli: CliRun): void {
   addCommand<ImportOptions>(program, cli, {
     usage: "import [names...]",
-    summary: "Store the running configuration of devices as desired state, and list any unmanaged nodes.",
+    summary:
+      "Store the running configuration of new devices as desired state, and list any unmanaged nodes. Of an imported device, take new modules and newly readable nodes, and list its drift. Exit code 3 when one has drift.",
     examples: ["tenure import r1 r2", "tenure import site=ams", "tenure import --all", "tenure import r1 --preview"],
     options: [
       option("--all", "all devices"),
@@ -43,9 +44,9 @@ export function addObserve(program: Command, cli: CliRun): void {
       option("--allow-empty", "accept an empty configuration"),
       option(
         "--keep-desired",
-        "take only the device's new YANG modules, and convert the desired configuration to them",
+        "for a replaced or wiped device that is to be restored: take only its YANG modules",
       ).conflicts(["allowEmpty", "overwriteDesired"]),
-      option("--overwrite-desired", "import a device even if its host key, certificate or address changed"),
+      option("--overwrite-desired", "accept the drift without a plan, and list what it replaces"),
       noWait(),
     ],
     run: async ({ session, args, options }) => {
@@ -61,19 +62,21 @@ export function addObserve(program: Command, cli: CliRun): void {
       const { outcomes } = await waitForRun(session, "import", run, "importing");
       const named = await withNames(session, outcomes);
       const details = await Promise.all(
-        sortNaturally(named, ({ name }) => name).map((each) => importDetails(session, each, body.mode)),
+        sortNaturally(named, ({ name }) => name).map((each) => importDetails(session, each, body)),
       );
       const unrestorable = await unrestorableWarning(session, named);
       session.result({ run, outcomes: named }, () =>
         paragraphs([
           outcomeTable(named.map((each) => importRow(each, body.mode))),
           details.flat(),
-          scopeDetails(named, "import"),
+          scopeDetails(named),
           guessedSecretsLines(named),
           unrestorable,
+          driftAdvice(named),
         ]),
       );
-      return outcomes.some((outcome) => outcome.kind === "failed") ? ExitCode.failed : ExitCode.ok;
+      if (outcomes.some((outcome) => outcome.kind === "failed")) return ExitCode.failed;
+      return outcomes.some((outcome) => outcome.kind === "drift") ? ExitCode.drift : ExitCode.ok;
     },
   });
 
@@ -101,7 +104,7 @@ export function addObserve(program: Command, cli: CliRun): void {
       );
       const hint = await outdatedHint(session, new Set(named.map(({ name }) => name)));
       session.result({ run, outcomes: named }, () =>
-        paragraphs([outcomeTable(named.map(driftRow)), scopeDetails(named, "drift"), ...details, hint]),
+        paragraphs([outcomeTable(named.map(driftRow)), scopeDetails(named), ...details, hint]),
       );
       if (outcomes.some((outcome) => outcome.kind === "drift")) return ExitCode.drift;
       return outcomes.some((outcome) => outcome.kind === "failed") ? ExitCode.failed : ExitCode.ok;
@@ -210,8 +213,14 @@ function nextSteps(
   const correct = isReadOnly
     ? `next: correct it on the device, or run: ${create} accept`
     : `next: ${create} enforce (or accept)`;
-  const undecided = findings.filter(isUndecided);
-  if (operations > 0 || undecided.length === 0) return [correct];
+  const undecided = findings.filter((each) => isUndecided(each) && !isUnmanagedChange(each));
+  if (operations > 0) return [correct];
+  if (undecided.length === 0)
+    return [
+      findings.some(isUnmanagedChange)
+        ? `next: correct it on the device, or run: tenure import ${device} --overwrite-desired`
+        : correct,
+    ];
   return undecided.flatMap((finding) => {
     const step = finding.kind === "unmanaged" ? `next: activate it on the device, or run: ${create} accept` : correct;
     return findingPaths(finding).map((path) => `${step} --path ${shellWord(path)}`);
@@ -237,11 +246,22 @@ async function withNames<T extends ScopeSummary & { readonly device: string }>(
 function importRow(outcome: ImportOutcome & { readonly name: string }, mode: ImportRequest["mode"]): readonly string[] {
   switch (outcome.kind) {
     case "imported": {
-      const services = outcome.affectedServices.length === 0 ? "" : `; affects ${outcome.affectedServices.join(", ")}`;
       const retyped = outcome.retyped === 0 ? "" : `, ${outcome.retyped} with a new type`;
       const counts = `${outcome.items} nodes, ${outcome.changed} changed, ${outcome.removed} removed${retyped}`;
-      const recorded = mode === "preview" ? "not recorded" : `revision ${outcome.revision}`;
-      return [outcome.name, recorded, `${counts}${services}${unmanagedSuffix(outcome)}`];
+      return [
+        outcome.name,
+        recordedText(outcome, mode),
+        `${counts}${affectsSuffix(outcome)}${unmanagedSuffix(outcome)}`,
+      ];
+    }
+    case "drift": {
+      const { imported } = outcome;
+      const drift = `${counted(outcome.differences, "difference")}, not imported`;
+      const taken =
+        imported === undefined
+          ? ""
+          : `; ${recordedText(imported, mode)}: ${imported.changed} changed, ${imported.unfit} removed${affectsSuffix(imported)}`;
+      return [outcome.name, "drift", `${drift}${taken}${unmanagedSuffix(outcome)}`];
     }
     case "unchanged":
       return [outcome.name, "unchanged", `${outcome.items} nodes${unmanagedSuffix(outcome)}`];
@@ -250,17 +270,37 @@ function importRow(outcome: ImportOutcome & { readonly name: string }, mode: Imp
   }
 }
 
-/** Unmet requirements of services, and nodes that the new modules do not allow. A preview lists every change. */
+function recordedText({ revision }: { readonly revision: number }, mode: ImportRequest["mode"]): string {
+  return mode === "preview" ? "not recorded" : `revision ${revision}`;
+}
+
+function affectsSuffix({ affectedServices }: { readonly affectedServices: readonly string[] }): string {
+  return affectedServices.length === 0 ? "" : `; affects ${affectedServices.join(", ")}`;
+}
+
+/** Unmet requirements of services, and nodes that the new modules do not allow. A preview and an overwrite list every change. */
 async function importDetails(
   session: Session,
   outcome: ImportOutcome & { readonly name: string },
-  mode: ImportRequest["mode"],
+  { mode, desired }: ImportRequest,
 ): Promise<readonly TextLine[]> {
-  if (outcome.kind !== "imported") return [];
-  const isPreview = mode === "preview";
-  if (!isPreview && outcome.evidence === 0 && outcome.unfit === 0) return [];
+  if (outcome.kind !== "imported" && outcome.kind !== "drift") return [];
+  const imported = mode === "preview" || desired === "overwrite" ? "every-change" : "unfit";
+  if (outcome.kind === "imported" && imported === "unfit" && outcome.evidence + outcome.unfit === 0) return [];
   const report = await fetchDetails<ImportReport>(session, outcome.report);
-  return report === undefined ? [] : importReportLines(outcome.name, report, isPreview ? "every-change" : "unfit");
+  return report === undefined
+    ? []
+    : importReportLines(outcome.name, report, outcome.kind === "drift" ? "drift" : imported);
+}
+
+function driftAdvice(outcomes: readonly (ImportOutcome & { readonly name: string })[]): readonly string[] {
+  const [only, ...others] = outcomes.filter(({ kind }) => kind === "drift");
+  if (only === undefined) return [];
+  const name = others.length === 0 ? only.name : "DEVICE";
+  return [
+    `An import accepts no drift. To review it and choose a plan, run: tenure drift ${name}`,
+    `To accept it without a plan, run: tenure import ${name} --overwrite-desired`,
+  ];
 }
 
 /** The device with the most such lines stands for the others. */

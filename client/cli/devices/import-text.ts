@@ -19,22 +19,34 @@ const REMARKS: Readonly<Partial<Record<ImportChange["kind"], string>>> = {
   unfit: "invalid under the new modules",
 };
 
-/** A preview shows `every-change`. A recorded import shows only deleted, contradicted and invalid nodes. */
-export function importReportLines(
-  name: string,
-  report: ImportReport,
-  shown: "every-change" | "unfit",
-): readonly TextLine[] {
-  const isEvery = shown === "every-change";
-  const changes = report.changes
-    .filter(({ kind }) => isEvery || kind === "unfit")
-    .map((each) => ({ ...itemChange(each), ...(each.kind in REMARKS && { remark: REMARKS[each.kind] }) }));
-  const total = isEvery ? Object.values(report.totals).reduce((sum, each) => sum + each, 0) : report.totals.unfit;
-  const title = isEvery ? "changes to desired state" : "nodes that are invalid under the new modules";
+const TITLES = {
+  "every-change": "changes to desired state",
+  drift: "differences on the device, not imported",
+  unfit: "nodes that are invalid under the new modules",
+};
+
+const KINDS: Readonly<Record<keyof typeof TITLES, readonly ImportChange["kind"][]>> = {
+  "every-change": ["added", "changed", "removed", "retyped", "unfit"],
+  drift: ["added", "changed", "removed"],
+  unfit: ["unfit"],
+};
+
+/** A preview and an overwrite show `every-change`. Another import shows only deleted, contradicted and invalid nodes. */
+export function importReportLines(name: string, report: ImportReport, shown: keyof typeof TITLES): readonly TextLine[] {
+  const changes = (title: keyof typeof TITLES): readonly TextLine[] => {
+    const kinds = KINDS[title];
+    const listed = report.changes
+      .filter(({ kind }) => kinds.includes(kind))
+      .map((each) => ({ ...itemChange(each), ...(each.kind in REMARKS && { remark: REMARKS[each.kind] }) }));
+    const total = kinds.reduce((sum, kind) => sum + report.totals[kind], 0);
+    return part(`${name}: ${TITLES[title]}`, listed, total);
+  };
   const unmet = report.evidence.filter(({ services }) => services.length > 0);
   const unused = report.evidence.filter(({ services }) => services.length === 0);
   return [
-    ...part(`${name}: ${title}`, changes, total),
+    ...changes(shown),
+    ...(shown === "drift" ? changes("unfit") : []),
+    ...part(`${name}: unmanaged nodes, not accepted`, (report.unmanaged ?? []).map(unmanagedNote)),
     ...part(`${name}: deleted nodes that no service requires`, unused.map(deletion)),
     ...part(`${name}: unmet service requirements`, unmet.map(unmetNote)),
     ...part(`${name}: services`, report.services.map(statusNote)),
@@ -77,6 +89,10 @@ function part(title: string, entries: readonly (Change | string)[], total = entr
   const notes = shown.filter((each) => typeof each === "string");
   if (more > 0) notes.push(`and ${String(more)} more; --json gives the digest of the full report`);
   return blockText({ title, devices: [], lines: nestedDiff(shown.filter((each) => typeof each !== "string")), notes });
+}
+
+function unmanagedNote({ path, change }: NonNullable<ImportReport["unmanaged"]>[number]): string {
+  return `${change} out of band: ${pathWords(path)}`;
 }
 
 function deletion({ kind, path, expected }: Evidence): Change {

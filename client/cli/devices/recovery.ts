@@ -24,7 +24,8 @@ export function addDeviceRecovery(device: Command, cli: CliRun): void {
 
   addCommand(device, cli, {
     usage: "save <name>",
-    summary: "Save the running configuration of a device, so that it survives a reboot.",
+    summary:
+      "Save the running configuration of a device, so that it survives a reboot. Drift that nobody approved is refused.",
     examples: ["tenure device save r1"],
     run: async ({ session, args }) => {
       const reply = await session.api.call("POST /v1/devices/:device/save", { params: { device: argument(args, 0) } });

@@ -27,12 +27,9 @@ export async function withScope<T extends ScopeSummary>(
 /** Devices with the same report share a block. */
 export function scopeDetails(
   outcomes: readonly { readonly name: string; readonly scope?: ScopeReport }[],
-  command: "import" | "drift",
 ): readonly string[] {
   const reports = outcomes.flatMap(({ name, scope }) =>
-    scope === undefined
-      ? []
-      : { name, lines: scopeLines(command === "import" ? scope : { ...scope, possibleSecrets: [] }) },
+    scope === undefined ? [] : { name, lines: scopeLines(scope) },
   );
   return groupBy(reports, ({ lines }) => lines.join("\n"))
     .filter(([{ lines }]) => lines.length > 0)

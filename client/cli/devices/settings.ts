@@ -59,7 +59,7 @@ export function settingOptions(login: "required" | "optional"): readonly Option[
       repeated("--provider-option <key=value>", "override an option of the profile, such as the gNMI target"),
       repeated("--timeout <[kind=]seconds>", "reply time-out; kind is request, read or commit (default: all three)"),
       option("--save", "save the configuration after each change (default for a new device)"),
-      option("--no-save", "do not save; changes may be lost at a reboot"),
+      option("--no-save", "do not save: the device saves by itself, or may lose changes at a reboot"),
       option("--site <name>", "connect only from the device workers of this site"),
       option("--no-site", "connect from the workers without a site (default for a new device)"),
     ]),

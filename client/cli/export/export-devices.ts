@@ -72,21 +72,24 @@ export function isLostVersion(error: unknown): error is CliError {
   return error instanceof CliError && LOST.has(error.body.code);
 }
 
-export function missedReads(devices: readonly ExportedDevice[]): readonly DeviceProblem[] {
-  return devices.flatMap(({ name, missed, removed }) =>
-    missed === undefined || removed
-      ? []
-      : { device: name, reason: `its latest read was not recorded: ${missed.reason}` },
+/** The devices whose files may lack a change. That is expected of a paused device, so it gives only a warning. */
+export function outdatedFiles(
+  devices: readonly ExportedDevice[],
+): Required<Pick<ExportReport, "problems" | "warnings">> {
+  const outdated = (paused: boolean): readonly DeviceProblem[] =>
+    devices.flatMap((each) => {
+      const reason = each.removed || each.paused !== paused ? undefined : outdatedReason(each);
+      return reason === undefined ? [] : { device: each.name, reason };
+    });
+  const missed = devices.flatMap(({ name, missed: read, removed }) =>
+    read === undefined || removed ? [] : { device: name, reason: `its latest read was not recorded: ${read.reason}` },
   );
+  return { problems: [...missed, ...outdated(false)], warnings: outdated(true) };
 }
 
-export function failedReads(devices: readonly ExportedDevice[]): readonly DeviceProblem[] {
-  return devices.flatMap(({ name, readAt = "", readError, removed }) =>
-    readError === undefined || removed
-      ? []
-      : {
-          device: name,
-          reason: `its file is from ${readAt && timeText(readAt)}, and a later read failed: ${readError}`,
-        },
-  );
+function outdatedReason({ readAt, readError, isOverdue }: ExportedDevice): string | undefined {
+  if (readAt === undefined) return undefined;
+  const from = `its file is from ${timeText(readAt)}`;
+  if (readError !== undefined) return `${from}, and a later read failed: ${readError}`;
+  return isOverdue ? `${from}, and it has not been read since. Run: tenure drift DEVICE` : undefined;
 }

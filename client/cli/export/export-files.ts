@@ -13,7 +13,7 @@ export interface ExportReport {
   readonly commits?: number;
   /** Devices whose file is missing or may be outdated. */
   readonly problems: readonly DeviceProblem[];
-  /** Devices whose last read failed. Their files have the read before. */
+  /** Paused devices whose file may be outdated. */
   readonly warnings?: readonly DeviceProblem[];
 }
 

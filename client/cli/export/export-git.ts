@@ -9,7 +9,6 @@ import {
   type Inventory,
   acceptGuessedSecrets,
   deviceProblem,
-  failedReads,
   inventoryOf,
   isLostVersion,
 } from "./export-devices.ts";
@@ -40,7 +39,7 @@ export function exportToGit(session: Session, folder: string, choice: DeviceChoi
     const tracked = await repository.files();
     refuseForeign(folder, log, inventory.all, tracked);
     log.keepFiles(new Set(tracked));
-    const { chosen, problems } = chooseRunning(
+    const { chosen, problems, warnings } = chooseRunning(
       inventory.all.filter(({ name }) => choice.isSelected(name)),
       // The name of a removed device may have passed to another one.
       ({ device, name, removed }) => log.acceptedBy.has(device) || (!removed && choice.isAccepted(name)),
@@ -55,7 +54,7 @@ export function exportToGit(session: Session, folder: string, choice: DeviceChoi
       files: chosen.flatMap(({ device }) => log.fileOf(device) ?? []),
       commits,
       problems: [...run.problems, ...chosen.flatMap((each) => behindProblem(log, each))],
-      warnings: failedReads(chosen),
+      warnings,
     };
   });
 }

@@ -7,9 +7,8 @@ import {
   type DeviceChoice,
   GUESSED,
   acceptGuessedSecrets,
-  failedReads,
   inventoryOf,
-  missedReads,
+  outdatedFiles,
   writeEach,
 } from "./export-devices.ts";
 import { type DeviceProblem, type ExportReport, fileText, writeExported } from "./export-files.ts";
@@ -18,6 +17,7 @@ interface Chosen {
   /** Those that have a version and are not held back. Some may be removed. */
   readonly chosen: readonly ExportedDevice[];
   readonly problems: readonly DeviceProblem[];
+  readonly warnings: readonly DeviceProblem[];
 }
 
 export function chooseRunning(
@@ -34,12 +34,13 @@ export function chooseRunning(
     const reason = obstacle(each);
     return reason === undefined || each.removed ? [] : { device: each.name, reason };
   });
-  return { chosen, problems: [...heldBack, ...missedReads(chosen)] };
+  const { problems, warnings } = outdatedFiles(chosen);
+  return { chosen, problems: [...heldBack, ...problems], warnings };
 }
 
 export async function versionText({ api }: Session, device: ExportedDevice, version?: number): Promise<string> {
   const params = { device: device.device };
-  const query = { version, maskPossibleSecrets: "true" } as const;
+  const query = { version };
   const { text, omitted } = await api.call("GET /v1/devices/:device/running/config", { params, query });
   return fileText(`Running configuration of ${device.name}`, { ...device, text, omitted });
 }
@@ -47,12 +48,12 @@ export async function versionText({ api }: Session, device: ExportedDevice, vers
 export async function exportRunning(session: Session, folder: string, choice: DeviceChoice): Promise<ExportReport> {
   const { all, fileOf } = await inventoryOf(session);
   const selected = all.filter(({ name, removed }) => !removed && choice.isSelected(name));
-  const { chosen, problems } = chooseRunning(selected, ({ name }) => choice.isAccepted(name));
+  const { chosen, problems, warnings } = chooseRunning(selected, ({ name }) => choice.isAccepted(name));
   const written = await writeEach(chosen, async (device) => {
     const file = fileOf(device.name);
     if (device.guessesSecrets && !existsSync(join(folder, file))) await acceptGuessedSecrets(session, device.device);
     await writeExported(folder, file, await versionText(session, device));
     return file;
   });
-  return { files: written.files, problems: [...problems, ...written.problems], warnings: failedReads(chosen) };
+  return { files: written.files, problems: [...problems, ...written.problems], warnings };
 }

@@ -4,7 +4,7 @@ import { dirname, join, resolve } from "node:path";
 import type { SecretExportRequest } from "../../../contract/api/history/secret-export.ts";
 import { fetchSecrets } from "../history/show-secrets.ts";
 import type { Session } from "../session.ts";
-import { type DeviceChoice, failedReads, inventoryOf, missedReads, writeEach } from "./export-devices.ts";
+import { type DeviceChoice, inventoryOf, outdatedFiles, writeEach } from "./export-devices.ts";
 import { type ExportReport, exportError, writeWhole } from "./export-files.ts";
 
 const OWNER_ONLY = 0o600;
@@ -29,8 +29,8 @@ export async function exportWithSecrets(
     return file;
   });
   if (source === "desired") return written;
-  const read = selected.filter(({ latest }) => latest !== undefined);
-  return { files: written.files, problems: [...written.problems, ...missedReads(read)], warnings: failedReads(read) };
+  const { problems, warnings } = outdatedFiles(selected.filter(({ latest }) => latest !== undefined));
+  return { files: written.files, problems: [...written.problems, ...problems], warnings };
 }
 
 /** The top of the working tree that has this path, or would have it. */

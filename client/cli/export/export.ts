@@ -27,7 +27,7 @@ export function addExport(program: Command, cli: CliRun): void {
     usage: "export <dir>",
     summary:
       "Write one configuration file for each device, with masked secrets by default. No device is contacted. " +
-      "Exit code 1: a device was left out.",
+      "Exit code 1: a device was left out, or its last read failed or is too old.",
     examples: [
       "tenure export backups --running --git",
       "tenure export configs --running --devices site=ams",

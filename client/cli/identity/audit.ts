@@ -8,7 +8,7 @@ import { table } from "../output/table.ts";
 import { type CliRun, addCommand, choice, option } from "../command.ts";
 import { commitText, timeText } from "../output/value-text.ts";
 import { sourceText } from "../../../contract/decision-source.ts";
-import { peopleText } from "../../../contract/attribution.ts";
+import { auditActor, entryText, peopleText } from "../../../contract/attribution.ts";
 
 type Filter = Omit<AuditQuery, "before" | "limit">;
 
@@ -27,6 +27,7 @@ export function addAudit(program: Command, cli: CliRun): void {
     examples: [
       "tenure audit --since 24h",
       "tenure audit --plan p-7k2m4xqa",
+      "tenure audit --search CHG-1044",
       "tenure audit --result refused --all --json",
     ],
     options: [
@@ -34,7 +35,8 @@ export function addAudit(program: Command, cli: CliRun): void {
       option("--plan <id>", "only entries about this plan").conflicts("subject"),
       option("--subject <name>", "only entries about this device, service or user"),
       option("--action <prefix>", "only these actions, e.g. plan.approve or token"),
-      choice("--result <result>", "only entries with this result", ["ok", "refused", "failed"]),
+      choice("--result <result>", "only entries with this result", ["ok", "refused", "failed", "started"]),
+      option("--search <text>", "only entries with this text in a title, ticket, name or reason"),
       option("--since <time>", "from this time, or this long ago, e.g. '2030-01-31 12:00' or 7d"),
       option("--until <time>", "up to this time"),
       option("--limit <n>", "the newest N entries").default("100"),
@@ -43,8 +45,9 @@ export function addAudit(program: Command, cli: CliRun): void {
     run: async ({ session, options }) => {
       if (!/^[1-9]\d*$/u.test(options.limit)) throw usageError("--limit takes a positive whole number");
       const limit = options.all ? Infinity : Number(options.limit);
-      const { actor, plan, subject = plan, action, result, since, until } = options;
-      const found = await newestEntries(session.api, { actor, subject, action, result, since, until }, limit + 1);
+      const { actor, plan, subject = plan, action, result, search, since, until } = options;
+      const filter = { actor, subject, action, result, search, since, until };
+      const found = await newestEntries(session.api, filter, limit + 1);
       const entries = found.slice(0, limit).reverse();
       session.result(entries, () =>
         table(["time", "actor", "action", "subject", "result", "detail"], entries.map(row), "No entries."),
@@ -66,9 +69,11 @@ async function newestEntries(api: ApiClient, filter: Filter, count: number): Pro
   return entries;
 }
 
-function row({ time, actor = "-", action, subject = "-", result, detail, ...rest }: AuditEntry): readonly string[] {
+function row(entry: AuditEntry): readonly string[] {
+  const { time, action, subject = "-", result, detail, ...rest } = entry;
   const source = sourceText(rest);
-  const details = [...(source === undefined ? [] : [`[${source}]`]), ...(detail === undefined ? [] : [detail])];
+  const text = entryText({ ...rest, detail });
+  const details = [...(source === undefined ? [] : [`[${source}]`]), ...(text === undefined ? [] : [text])];
   if (rest.commit !== undefined) details.push(`from commit ${commitText(rest.commit)}`);
-  return [timeText(time), peopleText(actor, rest), action, subject, result, details.join(" ")];
+  return [timeText(time), peopleText(auditActor(entry) ?? "-", rest), action, subject, result, details.join(" ")];
 }

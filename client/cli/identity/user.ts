@@ -84,10 +84,9 @@ function roleOption(): Option {
   return repeated("--role <role>", help).makeOptionMandatory();
 }
 
-/** `scopedRoles` is left out if empty, because an earlier server refuses the field. */
 function rolesOf({ role }: RoleOptions): {
   readonly roles: readonly Role[];
-  readonly scopedRoles?: readonly ScopedRole[];
+  readonly scopedRoles: readonly ScopedRole[];
 } {
   const roles: Role[] = [];
   const scopedRoles: ScopedRole[] = [];
@@ -97,7 +96,7 @@ function rolesOf({ role }: RoleOptions): {
     if (selector === undefined) roles.push(...named);
     else scopedRoles.push(...named.map((each) => scopedRole(each, selector.trim())));
   }
-  return scopedRoles.length === 0 ? { roles } : { roles: roles.length === 0 ? ["viewer"] : roles, scopedRoles };
+  return { roles: roles.length === 0 ? ["viewer"] : roles, scopedRoles };
 }
 
 function knownRole(name: string): Role {

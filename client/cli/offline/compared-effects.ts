@@ -74,6 +74,7 @@ function changeLines(change: FilterChange): readonly string[] {
 function changeJson(change: FilterChange | RoutingChange): object {
   const { name, kind, verdict, event, usedBy, permits, denies, modifies, unknown, mayOpen, isAbridged } = change;
   const sessions = "sessions" in change ? change.sessions : undefined;
-  const filter = { name, kind, verdict, event, usedBy, sessions, isSelector: change.isSelector };
+  const { isSelector, isSuppressing } = change;
+  const filter = { name, kind, verdict, event, usedBy, sessions, isSelector, isSuppressing };
   return { ...filter, permits, denies, modifies, unknown, mayOpen, isAbridged };
 }

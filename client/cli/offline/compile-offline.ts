@@ -21,7 +21,9 @@ import { offlinePools } from "../../../services/pools/offline-pools.ts";
 import { type MemoryDevice, canonicalText, presentInMemory } from "../../../services/put/memory/present-in-memory.ts";
 import { requestInMemory } from "../../../services/put/memory/request-in-memory.ts";
 import { stateAfter } from "../../../services/put/memory/state-after.ts";
-import { type ProposedPut, put } from "../../../services/put/put.ts";
+import { guardedPut } from "../../../services/put/guarded-put.ts";
+import { guardedRequest } from "../../../services/put/put-request.ts";
+import type { ProposedPut } from "../../../services/put/put.ts";
 import { CliError } from "../../cli-error.ts";
 import { offlineSecrets } from "./marked-secrets.ts";
 import { actionWarnings } from "./services/action-warnings.ts";
@@ -143,7 +145,7 @@ async function proposeOffline(
   const present = { ...presentInMemory(state, targets), configuration, pools: () => Promise.resolve(pools.value) };
   const request = await requestInMemory(submission, present, previous && { repair: false, prune: true });
   if (request.kind === "error") return request;
-  const proposed = await put(request.value, present);
+  const proposed = await guardedPut(guardedRequest(request.value), present);
   return proposed.kind === "ok" ? ok(proposed.value, pools.warnings) : proposed;
 }
 

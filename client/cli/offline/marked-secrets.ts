@@ -3,7 +3,6 @@ import { createHmac, randomBytes } from "node:crypto";
 import type { DataSchemaNode } from "../../../model/schema.ts";
 import { type DataTree, walkTree } from "../../../model/tree.ts";
 import type { PlainValue, SealedValue } from "../../../model/value.ts";
-import { acceptsLiteral } from "../../../plan/device/secrets/secret-rule.ts";
 import { sealSecrets } from "../../../plan/device/secrets/seal-secrets.ts";
 import { type DeviceProfile, isSecretLeaf } from "../../../plan/device/device-profile.ts";
 import { standardProfile } from "../../../plan/device/profile/standard-profile.ts";
@@ -11,9 +10,10 @@ import type { InstanceTarget } from "../../../services/compile/prepare-instances
 
 const STANDARD = standardProfile("netconf");
 const KEY = randomBytes(32);
+const THIS_RUN = "this-run";
 
 function fingerprint({ type, text }: PlainValue): SealedValue {
-  return { kind: "sealed", type, keyId: "this-run", hmac: createHmac("sha256", KEY).update(text).digest("hex") };
+  return { kind: "sealed", type, keyId: THIS_RUN, hmac: createHmac("sha256", KEY).update(text).digest("hex") };
 }
 
 /** For output that must be the same in every run. */
@@ -22,18 +22,15 @@ export function withoutFingerprints(text: string): string {
 }
 
 /** For compiling services. References are not resolved. */
-export function offlineSecrets(
-  profile: DeviceProfile = STANDARD,
-): Pick<InstanceTarget, "isSecret" | "acceptsLiteral" | "secrets"> {
+export function offlineSecrets(profile: DeviceProfile = STANDARD): Pick<InstanceTarget, "isSecret" | "secrets"> {
   return {
-    isSecret: (node) => isSecretLeaf(profile, node),
-    acceptsLiteral: (node) => acceptsLiteral(profile.quirks.secrets, node),
+    isSecret: (node, text) => isSecretLeaf(profile, node, text),
     secrets: { seal: (value) => Promise.resolve(fingerprint(value)) },
   };
 }
 
-function isOfflineSecret(node: DataSchemaNode, profile: DeviceProfile | undefined): boolean {
-  return isSecretLeaf(profile ?? STANDARD, node);
+function isOfflineSecret(node: DataSchemaNode, profile: DeviceProfile | undefined, text: string | undefined): boolean {
+  return isSecretLeaf(profile ?? STANDARD, node, text);
 }
 
 /**
@@ -43,10 +40,11 @@ function isOfflineSecret(node: DataSchemaNode, profile: DeviceProfile | undefine
 export function secretConcealer(trees: readonly DataTree[], profile?: DeviceProfile): (tree: DataTree) => DataTree {
   const sealed = new Set<DataSchemaNode>();
   for (const tree of trees)
-    for (const { node } of walkTree(tree)) if ("value" in node && node.value.kind === "sealed") sealed.add(node.schema);
+    for (const { node } of walkTree(tree))
+      if ("value" in node && node.value.kind === "sealed" && node.value.keyId !== THIS_RUN) sealed.add(node.schema);
   return (tree) =>
     sealSecrets(tree, {
-      isSecret: (node) => sealed.has(node) || isOfflineSecret(node, profile),
+      isSecret: (node, text) => sealed.has(node) || isOfflineSecret(node, profile, text),
       seal: fingerprint,
     });
 }
@@ -55,6 +53,7 @@ export function secretConcealer(trees: readonly DataTree[], profile?: DeviceProf
 export function countSecrets(tree: DataTree, profile?: DeviceProfile): number {
   let count = 0;
   for (const { node } of walkTree(tree))
-    if ("value" in node && isOfflineSecret(node.schema, profile) && node.value.kind === "plain") count += 1;
+    if ("value" in node && node.value.kind === "plain" && isOfflineSecret(node.schema, profile, node.value.text))
+      count += 1;
   return count;
 }

@@ -87,11 +87,17 @@ export function syncText(sync: SyncState): string {
 }
 
 /** A finding about an earlier revision is written in the past tense. */
-function uncheckedText({ desired, last, readFailed }: Extract<SyncState, { readonly kind: "unchecked" }>): string {
-  if (readFailed === true) return "not known since a read failed";
-  if (last === undefined) return `not known for revision ${desired}`;
+function uncheckedText({
+  desired,
+  last,
+  readFailed,
+  reason,
+}: Extract<SyncState, { readonly kind: "unchecked" }>): string {
+  if (readFailed === true) return "unknown since a read failed";
+  if (reason !== undefined) return `unknown: ${reason}`;
+  if (last === undefined) return `unknown for revision ${desired}`;
   const was = last.kind === "in-sync" ? "was in sync" : "had drift";
-  return `not known for revision ${desired} (${was} at revision ${last.revision})`;
+  return `unknown for revision ${desired} (${was} at revision ${last.revision})`;
 }
 
 /** A table after a blank line, or nothing. */

@@ -4,14 +4,18 @@ import type { CheckOptions } from "../../../analysis/health/assign-checks.ts";
 import { withStateOptions } from "../../../analysis/health/state-options.ts";
 import type { CheckSpec } from "../../../services/documents/checks/check-spec.ts";
 import { parseDuration } from "../../../model/duration.ts";
+import { GAIN_FORMS, STATEMENT_FORMS, isStatement } from "../../../plan/state/stated-losses.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { readTextFileSync } from "../../text-file.ts";
 import { option, repeated } from "../command.ts";
 import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 export interface CheckFlags {
-  readonly check?: readonly string[];
+  /** False: `--no-check`. */
+  readonly check?: readonly string[] | false;
   readonly checks?: readonly string[];
+  readonly expectLoss?: readonly string[];
+  readonly expectGain?: readonly string[];
   readonly witness?: readonly string[];
   readonly reportState?: true;
   readonly checkDelay?: string;
@@ -24,9 +28,12 @@ const WITHOUT_ARGUMENT = ["interfaces", "bgp", "state", "resources"] as const;
 const FORMS = `${WITHOUT_ARGUMENT.join(", ")}, interface=NAME, bgp-peer=ADDRESS[@VRF] or bgp-prefixes=PERCENT[@ADDRESS[@VRF]]`;
 
 export const checkFlags = (): readonly Option[] => [
-  repeated("--check <check>", `roll back unless this is up afterwards: ${FORMS}; may be repeated`),
+  option("--check <check>", `roll back unless this is up afterwards: ${FORMS}; may be repeated`).argParser(addCheck),
+  option("--no-check", "do not check that the network works as before").argParser(turnOff),
   repeated("--checks <file>", "health checks from a YAML file; may be repeated"),
-  option("--report-state", "show operational state before and after, as a disruptive plan does; it undoes nothing"),
+  repeated("--expect-loss <subject>", `this loss is intended: ${STATEMENT_FORMS}; may be repeated`),
+  repeated("--expect-gain <subject>", `this new advertisement is intended: ${GAIN_FORMS}; may be repeated`),
+  option("--report-state", "show operational state before and after, also for a change that is not checked"),
   repeated("--witness <selector>", "also compare the state of these devices, which are only read; may be repeated"),
   option(
     "--check-delay <duration>",
@@ -35,14 +42,15 @@ export const checkFlags = (): readonly Option[] => [
   option("--settle <duration>", "time that these checks have to pass (default 60s)").argParser(duration),
   option(
     "--check-hold <duration>",
-    "time that a check which passed before the change must keep passing (default 10s; 45s for state)",
+    "time that the checks must keep passing, in place of the wait for the sessions' timers",
   ).argParser(duration),
   option("--skip-service-checks", "leave out the health checks that services state"),
 ];
 
 /** Loads the check parsers only for an argument or a file, because they double the CPU time of a command. */
-export async function checkOptions(flags: CheckFlags): Promise<CheckOptions> {
-  const { check = [], checks: files = [], checkDelay: delay, settle, checkHold: hold } = flags;
+export async function checkOptions(flags: CheckFlags): Promise<CheckOptions & { readonly noCheck?: true }> {
+  const check = flags.check === false ? [] : (flags.check ?? []);
+  const { checks: files = [], checkDelay: delay, settle, checkHold: hold } = flags;
   const timing = {
     ...(delay === undefined ? {} : { delay }),
     ...(settle === undefined ? {} : { settle }),
@@ -52,13 +60,38 @@ export async function checkOptions(flags: CheckFlags): Promise<CheckOptions> {
   for (const text of check.flatMap((each) => each.split(","))) stated.push(await namedCheck(text));
   for (const path of files) stated.push(...(await fileChecks(path)));
   const checks = withStateOptions(stated, flags);
-  if (checks.length === 0 && (delay ?? settle) !== undefined)
-    throw usageError("--settle and --check-delay need --check or --checks");
-  if (checks.length === 0 && hold !== undefined) throw usageError("--check-hold needs --check or --checks");
+  const isTimed = checks.length === 0 && Object.keys(timing).length > 0;
+  if (isTimed && flags.check === false)
+    throw usageError("--settle, --check-delay and --check-hold cannot be combined with --no-check");
+  const expectLoss = statements("--expect-loss", flags.expectLoss, STATEMENT_FORMS);
+  const expectGain = statements("--expect-gain", flags.expectGain, GAIN_FORMS);
   return {
+    ...(isTimed && { checkTiming: timing }),
+    ...(expectLoss && { expectLoss }),
+    ...(expectGain && { expectGain }),
+    ...(flags.check === false && { noCheck: true }),
     ...(checks.length === 0 ? {} : { checks: checks.map((each) => ({ ...timing, ...each })) }),
     ...(flags.skipServiceChecks === true ? { serviceChecks: "skip" } : {}),
   };
+}
+
+function statements(flag: string, given: readonly string[] | undefined, forms: string): readonly string[] | undefined {
+  const all = given?.flatMap((each) => each.split(","));
+  const invalid = all?.find((each) => !isStatement(each));
+  if (invalid !== undefined) throw usageError(`invalid ${flag} ${JSON.stringify(invalid)}; expected ${forms}`);
+  return all;
+}
+
+const EITHER = "Give either --check or --no-check.";
+
+function addCheck(text: string, previous: CheckFlags["check"] = []): CheckFlags["check"] {
+  if (previous === false) throw new InvalidArgumentError(EITHER);
+  return [...previous, text];
+}
+
+function turnOff(_: string, previous: CheckFlags["check"]): CheckFlags["check"] {
+  if (Array.isArray(previous)) throw new InvalidArgumentError(EITHER);
+  return false;
 }
 
 async function namedCheck(text: string): Promise<CheckSpec> {

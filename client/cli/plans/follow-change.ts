@@ -80,7 +80,7 @@ function statusText({ status, reason }: ChangeSummary, plan: PlanDetail): string
       return state === PlanState.partial ? `is pending ${reason ?? ""}` : `is pending: ${reason ?? state}`;
     case "needs-attention":
       // The result follows, and gives the cause.
-      return `needs attention: ${hasResult(plan) ? `its plan is ${state}` : (reason ?? state)}`;
+      return `needs attention: ${hasResult(plan) && state !== PlanState.applied ? `its plan is ${state}` : (reason ?? state)}`;
     case "cancelled":
       return `is cancelled: ${reason ?? state}`;
     case "applying":

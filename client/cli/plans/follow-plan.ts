@@ -1,8 +1,8 @@
 import type { PlanWatch } from "../../../contract/api/plans/requests.ts";
 import type { PlanDetail, PlanProgressView } from "../../../contract/api/plans/views.ts";
 import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
-import { decisionText, exitCodeOfState, resultLines } from "./plan-text.ts";
-import { ExitCode } from "../exit-code.ts";
+import { atRiskLines, decisionText, exitCodeOfPlan, resultLines } from "./plan-text.ts";
+import type { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
 import { patiently, tellRetries } from "../wait.ts";
 import { MAX_INLINE } from "../../../contract/list.ts";
@@ -16,8 +16,7 @@ const APPLYING_WAIT_SECONDS = 1;
 
 /** Waits for the plan's final state and prints the outcome of each device. */
 export async function followPlan(session: Session, plan: string): Promise<ExitCode> {
-  const { state } = await followToEnd(session, plan);
-  return state === PlanState.applied ? ExitCode.ok : exitCodeOfState(state);
+  return exitCodeOfPlan(await followToEnd(session, plan));
 }
 
 export async function followToEnd(session: Session, plan: string): Promise<PlanDetail> {
@@ -28,7 +27,7 @@ export async function followToEnd(session: Session, plan: string): Promise<PlanD
     ended = await patiently(session, () => session.api.call("GET /v1/plans/:plan", { params: { plan } }));
   } while (!FINAL_PLAN_STATES.has(ended.state));
   const next = await nextSteps(session, ended);
-  session.result(ended, () => [decisionText(ended), ...resultLines(ended), ...next]);
+  session.result(ended, () => [decisionText(ended), ...resultLines(ended), ...atRiskLines(ended), ...next]);
   return ended;
 }
 

@@ -9,7 +9,7 @@ import { decisionText, exitCodeOfState } from "./plan-text.ts";
 import { sendApproval } from "./send-approval.ts";
 import type { Session } from "../session.ts";
 import type { DisplayForm } from "./plan-display.ts";
-import { canApproveExactly, readerOf } from "./next-steps.ts";
+import { canApproveExactly, nextLines, readerOf } from "./next-steps.ts";
 
 export interface NewPlanFlags {
   readonly apply?: true;
@@ -52,17 +52,23 @@ export async function showPlan(
   // Loaded here, so that commands which show no plan start faster.
   const { fetchHeader, fetchPlan, withListOrders } = await import("./plan-file.ts");
   const { displayLines, planDisplay } = await import("./plan-display.ts");
+  const { redactedLines, redactedReview, unlessWithheld } = await import("./redacted-review.ts");
   if (session.form === "json") {
-    const header = plan.proposal === undefined ? undefined : await fetchHeader(session, plan.digest);
+    const header = plan.proposal === undefined ? undefined : await unlessWithheld(fetchHeader(session, plan.digest));
     const request = { params: { plan: plan.plan }, query: { limit: 1 } };
     const { warnings } = await session.api.call("GET /v1/plans/:plan/review", request);
     for (const warning of warnings) session.warn(`Warning: ${warning}`);
     session.result({ ...plan, header }, () => []);
     return;
   }
-  const documents = await withListOrders(session, await fetchPlan(session, plan.plan, plan.digest));
+  const documents = await unlessWithheld(fetchPlan(session, plan.plan, plan.digest));
   const reader = as === "text" && !isAsking ? await readerOf(session, plan) : undefined;
-  const display = planDisplay(plan, documents, { full, reader });
+  if (documents === undefined) {
+    const review = await redactedReview(session, plan);
+    session.result(plan, () => redactedLines(plan, review, isAsking ? [] : nextLines(plan, reader), as));
+    return;
+  }
+  const display = planDisplay(plan, await withListOrders(session, documents), { full, reader });
   session.result(plan, () => displayLines(isAsking ? { ...display, next: [] } : display, as));
 }
 

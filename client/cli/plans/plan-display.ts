@@ -11,8 +11,6 @@ import type { Abridged } from "../../../plan/review/services/definition-lines.ts
 import type { PutDirectories } from "../../../plan/documents/difference.ts";
 import { needsApproval } from "../../../plan/documents/plan-document.ts";
 import { behindLines } from "../../../plan/text/origin-text.ts";
-import { namesText } from "../../../plan/text/value-text.ts";
-import { packageVersion } from "../../../runtime/package-version.ts";
 import type { PlanDocuments, SavedPlan } from "./plan-file.ts";
 import { type Reader, approveCommand, nextLines } from "./next-steps.ts";
 import { createdText, isTicket, stateLines, verdictLines } from "./plan-text.ts";
@@ -42,24 +40,11 @@ function abridged(plan: string, { full }: Extent): Abridged | undefined {
   return full ? undefined : { showAll: `see: tenure plan show ${plan} --full` };
 }
 
-const MAX_UNKNOWN_FIELDS = 5;
-
 export function reviewDocuments(documents: PlanDocuments & PutDirectories, cut?: Abridged): PlanDisplay["review"] {
-  const { header, sections, orders, unknownFields, directories, previews = new Map() } = documents;
-  const review =
-    header.procedure === undefined
-      ? reviewPlan({ ...header, directories }, sections, cut, orders)
-      : reviewProcedure(header, header.procedure, { previews, cut, orders });
-  if (unknownFields === undefined) return review;
-  const text =
-    `this plan has fields that Tenure ${packageVersion()} cannot show: ${namesText(unknownFields, MAX_UNKNOWN_FIELDS)}. ` +
-    "An approval covers them. Upgrade the CLI, or review the plan in the console.";
-  // First, because a long list of warnings is cut.
-  return {
-    ...review,
-    warnings: [text, ...review.warnings],
-    foldedWarnings: [{ text, details: [] }, ...review.foldedWarnings],
-  };
+  const { header, sections, orders, directories, previews = new Map() } = documents;
+  return header.procedure === undefined
+    ? reviewPlan({ ...header, directories }, sections, cut, orders)
+    : reviewProcedure(header, header.procedure, { previews, cut, orders });
 }
 
 export function planDisplay(plan: PlanDetail, documents: PlanDocuments, extent: Extent = {}): Display {
@@ -97,7 +82,7 @@ function withoutSoleAuthor(plan: PlanDetail): PlanDetail {
 }
 
 /** A change has the id of its first plan. */
-function titleLine(plan: PlanDetail): string {
+export function titleLine(plan: PlanDetail): string {
   const change = plan.change?.id ?? plan.plan;
   const ids = change === plan.plan ? change : `${change}, plan ${plan.plan}`;
   return `Change ${ids}: ${shownTitle(plan)}${isTicket(plan.comment) ? ` (${plan.comment})` : ""}`;

@@ -22,8 +22,6 @@ export interface PlanDocuments {
   readonly sections: readonly PlanSection[];
   /** Of a procedure: the documents of its steps and of their ways back. */
   readonly previews?: Previews;
-  /** Paths of the fields of a newer release. The digest covers them, but no text shows them. */
-  readonly unknownFields?: readonly string[];
   /** For display only. A plan file has none. */
   readonly orders?: PlanListOrders;
 }
@@ -33,32 +31,24 @@ const PARALLEL_READS = 16;
 type ReadText = (digest: string) => Promise<string>;
 
 /** Verifies each digest locally, so the plan shown is the plan approved, whatever the server or the file holds. */
-async function readDocuments(
-  plan: string,
-  digest: string,
-  read: ReadText,
-  unknown = new Set<string>(),
-): Promise<PlanDocuments> {
-  const own = await readChange(digest, read, unknown);
+async function readDocuments(plan: string, digest: string, read: ReadText): Promise<PlanDocuments> {
+  const own = await readChange(digest, read);
   const { procedure } = own.header;
   const previews = new Map<string, StepDocuments>();
   for (const unread = procedure ? [...previewDigests(procedure)] : []; unread.length > 0;) {
     const batch = unread.splice(0, PARALLEL_READS);
-    await Promise.all(batch.map(async (each) => previews.set(each, await readChange(each, read, unknown))));
+    await Promise.all(batch.map(async (each) => previews.set(each, await readChange(each, read))));
   }
-  const unknownFields = [...unknown].sort();
-  return { plan, digest, ...own, ...(procedure && { previews }), ...(unknown.size > 0 && { unknownFields }) };
+  return { plan, digest, ...own, ...(procedure && { previews }) };
 }
 
-async function readChange(digest: string, read: ReadText, unknown: Set<string>): Promise<StepDocuments> {
-  const header = verified(parseHeaderDocument, digest, await read(digest), unknown);
+async function readChange(digest: string, read: ReadText): Promise<StepDocuments> {
+  const header = verified(parseHeaderDocument, digest, await read(digest));
   const sections: PlanSection[] = [];
   for (const unread = Object.values(header.sections); unread.length > 0;) {
     const batch = unread.splice(0, PARALLEL_READS);
     sections.push(
-      ...(await Promise.all(
-        batch.map(async (each) => verified(parseSectionDocument, each, await read(each), unknown)),
-      )),
+      ...(await Promise.all(batch.map(async (each) => verified(parseSectionDocument, each, await read(each))))),
     );
   }
   return { header, sections };
@@ -69,14 +59,8 @@ export function allSections({ sections, previews }: PlanDocuments): readonly Pla
   return [...sections, ...[...(previews?.values() ?? [])].flatMap((each) => each.sections)];
 }
 
-function verified<T>(
-  parse: (text: string, check: ReadOptions) => Result<T>,
-  digest: string,
-  text: string,
-  unknown?: Set<string>,
-): T {
-  const onUnknown = (path: string): void => void unknown?.add(path.replace(/\/\d+(?=\/)/gu, "/*"));
-  const parsed = parse(text, { expected: digest, actual: sha256(text), onUnknown });
+function verified<T>(parse: (text: string, check: ReadOptions) => Result<T>, digest: string, text: string): T {
+  const parsed = parse(text, { expected: digest, actual: sha256(text) });
   if (parsed.kind === "ok") return parsed.value;
   const [first] = parsed.diagnostics;
   throw new CliError({
@@ -143,14 +127,14 @@ export async function readPlanFile(content: string, name: string): Promise<Saved
       message: `${name}: ${error.message}`,
       remedy: "save the plan again: tenure plan show PLAN --out FILE",
     });
-  const unknown = new Set<string>();
-  const parsed = parsePlanFile(content, (path) => unknown.add(path));
+  const newer = (error: Omit<ApiErrorBody, "message">): CliError =>
+    refused({ ...error, message: "invalid plan file, or one from a newer version" });
+  const parsed = parsePlanFile(content);
   if (parsed.kind === "error") {
     const code = parsed.diagnostics[0]?.code ?? "document-form";
     // For another kind of file, the diagnostics would list every missing field.
     if (!content.includes('"tenure-plan-file/')) throw refused({ code, message: "not a plan file" });
-    const message = "invalid plan file, or one from a newer version";
-    throw refused({ code, message, diagnostics: parsed.diagnostics });
+    throw newer({ code, diagnostics: parsed.diagnostics });
   }
   const { plan, digest, author, opened, documents, sha256: own } = parsed.value;
   if (sha256(provenPart(parsed.value)) !== own)
@@ -160,8 +144,9 @@ export async function readPlanFile(content: string, name: string): Promise<Saved
     if (text !== undefined) return Promise.resolve(text);
     return Promise.reject(new CliError({ code: "document-missing", message: `it lacks document ${each}` }));
   };
-  const loaded = await readDocuments(plan, digest, read, unknown).catch((error: unknown) => {
-    throw error instanceof CliError ? refused(error.body) : error;
+  const loaded = await readDocuments(plan, digest, read).catch((error: unknown) => {
+    if (!(error instanceof CliError)) throw error;
+    throw error.body.code === "document-form" ? newer(error.body) : refused(error.body);
   });
   return { ...loaded, author, opened };
 }

@@ -130,7 +130,7 @@ export function stateLines(plan: PlanDetail): readonly string[] {
 /** What became of the plan. Empty while it only waits for approval. */
 export function verdictLines(plan: PlanDetail): readonly string[] {
   const state = plan.state === PlanState.waiting ? [] : [stateText(plan)];
-  if (plan.staleBecause === undefined) return [...state, ...resultLines(plan)];
+  if (plan.staleBecause === undefined) return [...state, ...resultLines(plan), ...atRiskLines(plan)];
   const reasons = plan.staleSummary ?? plan.staleBecause;
   if (plan.mayLast === true && canApprove(plan))
     return [
@@ -258,4 +258,24 @@ const FAILED_STATES: ReadonlySet<PlanState> = new Set([
 export function exitCodeOfState(state: PlanState): ExitCode {
   if (state === PlanState.stale) return ExitCode.stale;
   return FAILED_STATES.has(state) ? ExitCode.failed : ExitCode.ok;
+}
+
+/** The change of an applied plan, while a device may not keep it. */
+function changeAtRisk({ plan, state, change }: PlanDetail): PlanDetail["change"] {
+  const isOpen = change?.status === "pending" || change?.status === "needs-attention";
+  return isOpen && state === PlanState.applied && change.plan === plan ? change : undefined;
+}
+
+export function atRiskLines(plan: PlanDetail): readonly string[] {
+  const change = changeAtRisk(plan);
+  if (change === undefined) return [];
+  return [
+    `Change ${change.id} ${change.status === "pending" ? "is pending" : "needs attention"}: ${change.reason ?? ""}`,
+  ];
+}
+
+export function exitCodeOfPlan(plan: PlanDetail): ExitCode {
+  const change = changeAtRisk(plan);
+  if (change === undefined) return exitCodeOfState(plan.state);
+  return change.status === "pending" ? ExitCode.waiting : ExitCode.failed;
 }

@@ -18,6 +18,7 @@ import { appointmentText } from "../../../plan/text/time-text.ts";
 interface CreateOptions extends PermissionFlags {
   readonly procedure?: string;
   readonly device?: readonly string[];
+  readonly all?: true;
   readonly direction: "enforce" | "accept";
   readonly path?: readonly string[];
   readonly policy?: "all-or-nothing" | "per-device";
@@ -48,11 +49,13 @@ export function addPlan(program: Command, cli: CliRun): void {
     options: [
       option("--procedure <file>", "plan the steps of this procedure").conflicts([
         "device",
+        "all",
         "direction",
         "path",
         "policy",
       ]),
-      repeated("--device <name>", "device name or selector; repeatable (default: all)"),
+      repeated("--device <name>", "device name or selector; repeatable"),
+      option("--all", "all devices").conflicts("device"),
       choice("--direction <direction>", "enforce: overwrite the device; accept: update desired state", [
         "enforce",
         "accept",
@@ -93,7 +96,7 @@ export function addPlan(program: Command, cli: CliRun): void {
       option("--comment <text>", "comment recorded with the approval"),
       option("--hold", "approve without applying; start it later with `plan apply`"),
       option("--at <time>", "start applying at this time, e.g. 'sat 22:00' or +2h").conflicts("hold"),
-      option("--until <time>", "the approval expires at this time; no change is sent after it"),
+      option("--until <time>", "send no change after this time (default with --at: 4 hours later)"),
       option("--carry", "keep the approval while the change is the same: for a new plan, and for late devices"),
       waitForDevices(),
       noWait(),
@@ -210,10 +213,12 @@ async function create(session: Session, options: CreateOptions): Promise<ExitCod
 }
 
 async function submit(session: Session, options: CreateOptions): Promise<StartedSubmission> {
-  const { procedure, direction, device: devices, path: paths, policy } = options;
+  const { procedure, direction, device: devices, all, path: paths, policy } = options;
   const allowed = await permissions(options);
-  if (procedure === undefined)
-    return session.api.call("POST /v1/plans", { body: { direction, devices, paths, policy, ...allowed } });
+  if (procedure === undefined) {
+    if ((devices ?? all) === undefined) throw usageError("name the devices with --device, or give --all");
+    return session.api.call("POST /v1/plans", { body: { direction, devices, all, paths, policy, ...allowed } });
+  }
   // Loaded here, so that the other plan commands start faster.
   const files = await (await import("./procedure-files.ts")).readProcedureFiles(procedure);
   return session.api.call("POST /v1/procedures", { body: { ...files, ...allowed } });

@@ -8,7 +8,8 @@ import { type PlanDocuments, fetchPlan, loadPlan, savePlan, withListOrders } fro
 import { PROTOCOL_NAMES, printRequests } from "./request-text.ts";
 import type { Session } from "../session.ts";
 import { type DisplayForm, displayLines, planDisplay, savedPlanDisplay } from "./plan-display.ts";
-import { readerOf } from "./next-steps.ts";
+import { nextLines, readerOf } from "./next-steps.ts";
+import { redactedLines, redactedReview, unlessWithheld } from "./redacted-review.ts";
 
 export interface ShowOptions {
   readonly as: DisplayForm | "json" | ProtocolForm | "undo";
@@ -79,10 +80,18 @@ async function showPlan(
       await session.api.call("GET /v1/plans/:plan/as/:form", { params: { plan: name, form: as } }),
     );
   const detail = await session.api.call("GET /v1/plans/:plan", { params: { plan: name } });
-  const documents = await fetchPlan(session, detail.plan, detail.digest);
+  const documents = await unlessWithheld(fetchPlan(session, detail.plan, detail.digest));
   if (out !== undefined) await savePlan(session, detail, out);
-  const shown = as === "json" || session.form === "json" ? documents : await withListOrders(session, documents);
   const reader = as === "text" ? await readerOf(session, detail) : undefined;
+  if (documents === undefined) {
+    const review = await redactedReview(session, detail);
+    const redacted = { ...detail, review };
+    session.result(redacted, () =>
+      as === "json" ? indented(redacted) : redactedLines(detail, review, nextLines(detail, reader), as),
+    );
+    return ExitCode.ok;
+  }
+  const shown = as === "json" || session.form === "json" ? documents : await withListOrders(session, documents);
   const value = { ...detail, ...documentFields(documents) };
   session.result(value, () =>
     as === "json" ? indented(value) : displayLines(planDisplay(detail, shown, { full, reader }), as, maxLength),

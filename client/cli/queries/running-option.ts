@@ -1,4 +1,4 @@
-/** `--running` of search, query and compliance. */
+/** `--running` of search and query. */
 import type { Option } from "commander";
 import { option } from "../command.ts";
 

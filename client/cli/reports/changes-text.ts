@@ -24,7 +24,7 @@ export function reportText(report: ChangeReport, zone: string): string {
     words.timeIn(zone, row.time),
     row.change ?? "-",
     ...requestCells(row),
-    row.approvers.join(", ") || "-",
+    words.approversText(row) || "-",
     words.outcomeText(row.outcome) + (row.detail ? `: ${clipped(row.detail, WIDTHS.detail)}` : ""),
   ]);
   const head = ["time", "change", "devices", "title", "ticket", "author", "approvers", "outcome"];

@@ -1,7 +1,8 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { packageRoot } from "../../../runtime/package-root.ts";
+import { isClone, packageRoot } from "../../../runtime/package-root.ts";
+import { cacheFolder } from "../../../runtime/paths.ts";
 import { CliError } from "../../cli-error.ts";
 import type { Session } from "../session.ts";
 import { runTool } from "./tool.ts";
@@ -29,10 +30,12 @@ export async function projectGoal(session: Session, checkout: string, goal: stri
 
 async function preparePython({ progress, terminal }: Session): Promise<string> {
   const setUp = join(packageRoot, "scripts", "set-up.mjs");
-  const { code, err } = await runTool(process.execPath, [setUp, "site"], {
+  // An installed package may be read-only, and is replaced by an upgrade.
+  const folder = isClone() ? packageRoot : join(cacheFolder(terminal.environment), "python");
+  const { code, err } = await runTool(process.execPath, [setUp, "--folder", folder, "site"], {
     env: terminal.environment,
     onErr: (text) => progress.show(text.trim()),
   });
-  if (code === 0) return join(packageRoot, ".venv", "bin", "python");
+  if (code === 0) return join(folder, ".venv", "bin", "python");
   throw new CliError({ code: "program-missing", message: `the contract's projector cannot run: ${err.trim()}` });
 }

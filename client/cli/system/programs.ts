@@ -13,6 +13,7 @@ import { addAcceptLoss } from "./accept-loss.ts";
 import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
 import { type CliRun, addCommand, choice, repeated } from "../command.ts";
+import { addResumeServer } from "./resume-server.ts";
 import { addAcceptClock } from "./accept-clock.ts";
 
 export function addUp(program: Command, cli: CliRun): void {
@@ -64,9 +65,12 @@ export function addStorePrograms(program: Command, cli: CliRun): void {
     run: ({ session, options }) => runOnJournal(session, "rebuild-graph", jsonFlag(options)),
   });
 
-  const store = program.command("store").description("Move the data into PostgreSQL, or accept a loss of data");
+  const store = program
+    .command("store")
+    .description("Move the data into PostgreSQL, accept a loss, or resume after a restore");
   addAcceptLoss(store, cli);
   addAcceptClock(store, cli);
+  addResumeServer(store, cli);
   addCommand<{ readonly json?: true }>(store, cli, {
     usage: "move",
     summary: "Move the data directory into an empty PostgreSQL database, and verify it. The server must be stopped.",

@@ -1,14 +1,20 @@
-/** `tenure secrets`: the key that encrypts configuration secrets. Both commands run on the server's machine. */
-import { existsSync } from "node:fs";
+/** `tenure secrets`: the key that encrypts configuration secrets. Its commands run on the server's machine. */
+import { existsSync, fchmodSync, fstatSync } from "node:fs";
+import { rename, writeFile } from "node:fs/promises";
 import type { Command } from "commander";
 import { secretVariable } from "../../../runtime/environment.ts";
+import { errorMessage } from "../../../runtime/error-message.ts";
 import { dataPaths } from "../../../runtime/paths.ts";
+import { newRecoveryKey } from "../../../runtime/secrets/recovery-key.ts";
 import { KEYS_VARIABLE, SecretError, keyIdOf, readKeyRing } from "../../../runtime/secrets/secret-keys.ts";
 import { CliError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
 import { jsonFlag, runOnJournal } from "./programs.ts";
-import { type CliRun, addCommand } from "../command.ts";
+import { type CliRun, addCommand, argument } from "../command.ts";
 import { refuseRemote } from "../../remote/server-access.ts";
+
+const STANDARD_OUTPUT = 1;
+const PRIVATE = 0o600;
 
 export function addSecrets(program: Command, cli: CliRun): void {
   const secrets = program.command("secrets").description("Rotate or export the key that encrypts secrets");
@@ -20,17 +26,57 @@ export function addSecrets(program: Command, cli: CliRun): void {
   });
 
   addCommand(secrets, cli, {
-    usage: "export-key",
-    summary: `Print the key in clear text, in the form of ${KEYS_VARIABLE}.`,
-    examples: ["tenure secrets export-key"],
-    run: async ({ session }) => {
+    usage: "export-key [file]",
+    summary: `Write the key to a new file that only you can read, or print it, in the form of ${KEYS_VARIABLE}.`,
+    examples: ["tenure secrets export-key secret-keys"],
+    run: async ({ session, args: [file] }) => {
       refuseRemote(session.terminal.environment);
       const keys = await existingKeys(dataPaths(session.dataFolder).secretKeys);
       const value = keys.map((key) => key.toString("base64")).join(",");
-      session.result({ keyIds: keys.map(keyIdOf), value }, () => value);
+      const keyIds = keys.map(keyIdOf);
+      if (file === undefined) {
+        // The shell has created the file of a redirection with the user's umask.
+        if (fstatSync(STANDARD_OUTPUT).isFile()) fchmodSync(STANDARD_OUTPUT, PRIVATE);
+        session.result({ keyIds, value }, () => value);
+      } else {
+        await writeKeyFile(file, `${value}\n`);
+        session.result({ keyIds, file }, () => `Wrote the secrets key to ${file}.`);
+      }
       return ExitCode.ok;
     },
   });
+
+  addCommand(secrets, cli, {
+    usage: "recovery-key <file>",
+    summary: "Create a recovery key in a new file. Later backups hold the secrets key, encrypted to it.",
+    examples: ["tenure secrets recovery-key recovery.pem"],
+    run: async ({ session, args }) => {
+      refuseRemote(session.terminal.environment);
+      const [file, paths] = [argument(args, 0), dataPaths(session.dataFolder)];
+      await existingKeys(paths.secretKeys);
+      const { publicKey, privateKey } = newRecoveryKey();
+      await writeKeyFile(file, privateKey);
+      await writeFile(`${paths.recoveryKey}.tmp`, publicKey, { flush: true });
+      await rename(`${paths.recoveryKey}.tmp`, paths.recoveryKey);
+      session.result({ file }, () => `Wrote the recovery key to ${file}. Move it off this machine, and make a backup.`);
+      return ExitCode.ok;
+    },
+  });
+
+  addCommand<{ readonly json?: true }>(secrets, cli, {
+    usage: "accept-loss",
+    summary: "Declare a missing key lost, so that Tenure creates a new one. Stop Tenure first.",
+    examples: ["tenure secrets accept-loss"],
+    run: ({ session, options }) => runOnJournal(session, "accept-key-loss", [session.actor, ...jsonFlag(options)]),
+  });
+}
+
+async function writeKeyFile(file: string, text: string): Promise<void> {
+  try {
+    await writeFile(file, text, { flag: "wx", mode: PRIVATE, flush: true });
+  } catch (error) {
+    throw new CliError({ code: "unwritable", message: `${file} cannot be written: ${errorMessage(error)}` }, error);
+  }
 }
 
 async function existingKeys(folder: string): Promise<readonly Buffer[]> {

@@ -119,6 +119,7 @@ function statusText(status: StatusView): string {
   for (const { device, type, message } of status.attention ?? [])
     parts.push(`${device}: ${type}: ${visibleText(message)}\n`);
   const { upkeep = [] } = status;
+  if (status.devices.length > 0 && !upkeep.some(({ task }) => task === "backup")) parts.push(backupLine(status));
   if (upkeep.length > 0) parts.push(upkeep.map(upkeepLine).join(""));
   const names = new Map(status.devices.map(({ id, name }) => [`device/${id}`, `device/${name}`]));
   const locks = [
@@ -132,6 +133,12 @@ function statusText(status: StatusView): string {
 function alertText({ severity, message, details = [], remedy }: Alert): string {
   const lines = [...details, ...(remedy === undefined ? [] : [remedy])].map((line) => `  ${line}`);
   return linesText([`${severity === "error" ? "Error" : "Warning"}: ${message}`, ...lines]);
+}
+
+function backupLine({ lastBackup }: StatusView): string {
+  return lastBackup === undefined
+    ? "No backup of Tenure's own data is recorded. Run tenure admin backup DIR, or set upkeep.backup in config.yaml\n"
+    : `last backup of Tenure's own data: ${timeText(lastBackup)}; none is scheduled\n`;
 }
 
 function upkeepLine({ task, everySeconds, ageSeconds, lastSuccess, error }: UpkeepView): string {

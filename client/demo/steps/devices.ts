@@ -12,8 +12,8 @@ export function addDevice(name: string): Step {
     const words = [
       ...["device", "add", name, "--address", address, "--credentials", CREDENTIALS],
       ...(protocol === "netconf" ? ["--accept-new-host-key"] : ["--provider", protocol, "--tls-ca", caFile]),
-      // gNMI names its models but does not serve them.
-      ...(protocol === "gnmi" ? ["--yang", "examples/yang"] : []),
+      // gNMI names its models but does not serve them, and it cannot save.
+      ...(protocol === "gnmi" ? ["--yang", "examples/yang", "--no-save"] : []),
     ];
     const { provider, modules, commitClass } = await stage.tenure(words, deviceSchema);
     checkFact(`the protocol of ${name}`, { expected: protocol, found: provider });

@@ -11,9 +11,9 @@ import { ReportDownloads } from "../../components/report-downloads.tsx";
 import { Table } from "../../components/table.tsx";
 import { Name, Text } from "../../components/text.tsx";
 import { queryString, useUrlForm } from "../../components/url-state.ts";
-import { DriftNotice, RESULTS, ResultCounts, hasResult, scopeQuery } from "./results.tsx";
+import { DriftNotice, RESULTS, ResultCounts, hasResult, isOfLastReads, scopeQuery } from "./results.tsx";
 
-const CONFIGURATIONS = { "": "Desired", true: "Running" };
+const CONFIGURATIONS = { "": "Running", false: "Desired" };
 const OPTIONS = { "": "Any", ...Object.fromEntries(RESULTS.map((result) => [result, result.replace("-", " ")])) };
 
 function urgency({ rule, counts }: ComplianceReport["rules"][number]): number {
@@ -29,7 +29,7 @@ export function CompliancePage(): ReactNode {
   const apply = (): void => {
     if (!submit()) void query.refetch();
   };
-  const subject = values.running === "true" ? "The last read of each device" : "Desired state";
+  const subject = isOfLastReads(values) ? "The last read of each device" : "Desired state";
   return (
     <>
       <PageHeader title="Compliance" about={`${subject}, checked against the rules.`}>

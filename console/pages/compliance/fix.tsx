@@ -16,7 +16,7 @@ interface FixProps {
 export function FixButton({ rule, device }: FixProps): ReactNode {
   const { selector, at, running } = useScope();
   if (!useRole("operator") || rule.fix === undefined || at !== "") return null;
-  const scope = { selector: device ?? (selector || undefined), running: running === "true" };
+  const scope = { selector: device ?? (selector || undefined), running: running !== "false" };
   return (
     <RequestButton
       label={device === undefined ? "Fix all" : "Fix this device"}

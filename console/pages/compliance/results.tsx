@@ -46,8 +46,13 @@ export function useScope(): Scope {
   return { selector, at, running };
 }
 
+/** A revision or time is one of desired state. */
+export function isOfLastReads({ at, running }: Scope): boolean {
+  return running !== "false" && at === "";
+}
+
 export function scopeQuery({ selector, at, running }: Scope): NonNullable<CallInput<"GET /v1/compliance">["query"]> {
-  return { selector: orUndefined(selector), ...revisionQuery(at), running: running === "true" ? running : undefined };
+  return { selector: orUndefined(selector), ...revisionQuery(at), running: running === "false" ? running : undefined };
 }
 
 interface DriftNoticeProps {

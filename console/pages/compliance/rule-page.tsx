@@ -14,7 +14,7 @@ import { Table } from "../../components/table.tsx";
 import { Code, Name, Path, Sentence, Time } from "../../components/text.tsx";
 import { queryString, useFilter } from "../../components/url-state.ts";
 import { FixButton } from "./fix.tsx";
-import { DriftNotice, RESULTS, ResultBadge, ResultCounts, scopeQuery, useScope } from "./results.tsx";
+import { DriftNotice, RESULTS, ResultBadge, ResultCounts, isOfLastReads, scopeQuery, useScope } from "./results.tsx";
 import { Violations } from "./violations.tsx";
 import { approvalText } from "../../../contract/attribution.ts";
 
@@ -22,7 +22,7 @@ export function RulePage(): ReactNode {
   const { name = "" } = useParams();
   const scope = useScope();
   const { selector, at, running } = scope;
-  const isRunning = running === "true";
+  const isRunning = isOfLastReads(scope);
   const query = useRoute("GET /v1/compliance", { query: { ...scopeQuery(scope), rule: name } });
   const found = query.data?.rules[0];
   const about = query.data && (

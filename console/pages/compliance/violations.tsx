@@ -22,6 +22,8 @@ interface ViolationsProps {
 }
 
 export function Violations({ rule, results, isRunning }: ViolationsProps): ReactNode {
+  const isOnlyRunning = ({ introduced, untraced }: Pick<ViolationView, "introduced" | "untraced">): boolean =>
+    isRunning && (introduced ?? untraced) === undefined;
   const [search, setSearch] = useFilter("violation");
   const all = results.flatMap(({ device, violations }) => violations.map((each) => ({ ...each, device })));
   const omitted = results.reduce((sum, each) => sum + (each.omitted ?? 0), 0);
@@ -46,9 +48,9 @@ export function Violations({ rule, results, isRunning }: ViolationsProps): React
         empty="No violation matches the filter."
         columns={{
           Device: ({ device }) => <Links to="devices" names={[device]} />,
-          Violation: ({ device, path, message, waiver }) => (
+          Violation: ({ device, path, message, waiver, ...violation }) => (
             <>
-              {isRunning ? (
+              {isOnlyRunning(violation) ? (
                 <Text>{path.startsWith("/") ? pathWords(path) : path}</Text>
               ) : (
                 <NodeLink device={device} path={path} />
@@ -66,7 +68,12 @@ export function Violations({ rule, results, isRunning }: ViolationsProps): React
             </>
           ),
           Owners: ({ owners }) => <Links to="services" names={owners} most={2} />,
-          ...(!isRunning && { Introduced: (violation: ViolationView) => <Introduced violation={violation} /> }),
+          Introduced: (violation) =>
+            isOnlyRunning(violation) ? (
+              <span className="muted">not in desired state</span>
+            ) : (
+              <Introduced violation={violation} />
+            ),
         }}
       />
     </Card>

@@ -61,6 +61,8 @@ function Device({ device }: { readonly device: DeviceDetail }): ReactNode {
             <Facts
               facts={{
                 "Last contact": <LastContact device={device} />,
+                "Sync status":
+                  sync.kind === "unchecked" && sync.reason !== undefined ? `unknown: ${sync.reason}` : undefined,
                 Model: running?.model ?? "unknown",
                 "Software release": running?.release ?? "unknown",
                 Address: device.address,

@@ -12,14 +12,16 @@ import { RunningConfiguration } from "../running/running-configuration.tsx";
 import { Versions } from "../running/versions.tsx";
 import { ConfigurationTree } from "./configuration-tree.tsx";
 import { DesiredConfiguration } from "./desired-configuration.tsx";
+import { DeviceLinks } from "./device-links.tsx";
 import { DeviceServices } from "./device-services.tsx";
 
-const VIEWS = ["running", "ports", "services", "desired", "versions", "compare", "owners"] as const;
+const VIEWS = ["running", "ports", "links", "services", "desired", "versions", "compare", "owners"] as const;
 type View = (typeof VIEWS)[number];
 
 const LABELS = {
   running: "Running",
   ports: "Ports",
+  links: "Links",
   services: "Services",
   desired: "Desired",
   versions: "Versions",
@@ -71,6 +73,7 @@ export function ViewContent({ device, view }: { readonly device: DeviceDetail; r
         <PortsTab device={device} />
       </Suspense>
     );
+  if (view === "links") return <DeviceLinks device={device.name} />;
   if (view === "services") return <DeviceServices device={device} />;
   if (view === "desired") return <DesiredConfiguration device={device} />;
   const recorded = recordedOf(device);

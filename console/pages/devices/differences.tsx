@@ -5,7 +5,7 @@ import type { DeviceView } from "../../../contract/api/devices/views.ts";
 import { sortNaturally } from "../../../model/natural-order.ts";
 import { visibleText } from "../../../model/visible-text.ts";
 import type { PlanSection } from "../../../plan/documents/plan-document.ts";
-import { type Finding, findingPaths, isUndecided } from "../../../plan/finding.ts";
+import { type Finding, findingPaths, isUndecided, isUnmanagedChange } from "../../../plan/finding.ts";
 import { reviewDevice } from "../../../plan/review/device-review.ts";
 import { findingNote } from "../../../plan/review/notes.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
@@ -149,7 +149,7 @@ function undecided(finding: Finding): Difference {
   const isSecret = finding.kind === "left-alone" && finding.reason === "secret-changed";
   return {
     ...placeOf({ path: findingPaths(finding)[0] ?? "/" }),
-    directions: isSecret ? ["enforce", "accept"] : ["accept"],
+    directions: isUnmanagedChange(finding) ? [] : isSecret ? ["enforce", "accept"] : ["accept"],
     rows: () => [{ kind: "note", depth: 0, text: findingNote(finding).text }],
   };
 }

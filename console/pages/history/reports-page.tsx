@@ -2,7 +2,13 @@
 import type { ReactNode } from "react";
 import { Link } from "react-router";
 import type { ChangeReport, ReportOutcome, ReportRow } from "../../../analysis/changes/change-report.ts";
-import { authorText, outcomeText, readLines, summaryLine } from "../../../analysis/changes/report-wording.ts";
+import {
+  approversText,
+  authorText,
+  outcomeText,
+  readLines,
+  summaryLine,
+} from "../../../analysis/changes/report-wording.ts";
 import { useRoute } from "../../api/queries.ts";
 import { api, url } from "../../api/request.ts";
 import { teamZone } from "../../api/time-zone.ts";
@@ -22,6 +28,7 @@ const SHOWN_ROWS = 1000;
 
 const TONES: Readonly<Record<ReportOutcome, string>> = {
   applied: "good",
+  "not-saved": "bad",
   tested: "",
   accepted: "",
   applying: "busy",
@@ -131,7 +138,7 @@ function People({ row }: { readonly row: ReportRow }): ReactNode {
   return (
     <>
       <Sentence>{authorText(row)}</Sentence>
-      <Hint text={row.approvers.length === 0 ? undefined : `approved by ${row.approvers.join(", ")}`} />
+      <Hint text={row.approvers.length === 0 ? undefined : `approved by ${approversText(row)}`} />
     </>
   );
 }

@@ -11,21 +11,23 @@ import { PageHeader } from "../../components/page-header.tsx";
 import { Table } from "../../components/table.tsx";
 import { Name, Sentence, Time } from "../../components/text.tsx";
 import { orUndefined, queryString, useUrlForm } from "../../components/url-state.ts";
-import { sourceText } from "../../../contract/decision-source.ts";
+import { auditActor, entryText } from "../../../contract/attribution.ts";
+import { UNVERIFIED, sourceText } from "../../../contract/decision-source.ts";
 import { Commit } from "../../components/commit-link.tsx";
 import { AgentMark } from "../../components/people.tsx";
 
 const PAGE = 50;
-const RESULTS = { "": "Any", ok: "ok", refused: "refused", failed: "failed" };
+const RESULTS = { "": "Any", ok: "ok", refused: "refused", failed: "failed", started: "started" };
 
 export function AuditPage(): ReactNode {
-  const { values, bind, submit } = useUrlForm(["actor", "action", "subject", "result", "since", "until"]);
+  const { values, bind, submit } = useUrlForm(["actor", "action", "subject", "search", "result", "since", "until"]);
   const before = useSearchParams()[0].get("before");
   const query = useRoute("GET /v1/audit", {
     query: {
       actor: orUndefined(values.actor),
       action: orUndefined(values.action),
       subject: orUndefined(values.subject),
+      search: orUndefined(values.search),
       // The server refuses any other value.
       result: orUndefined(values.result) as AuditEntry["result"] | undefined,
       since: orUndefined(values.since),
@@ -45,6 +47,7 @@ export function AuditPage(): ReactNode {
         <FilterField label="Actor" placeholder="Exact name" {...bind("actor", query.error)} />
         <FilterField label="Action" placeholder="e.g. plan" {...bind("action", query.error)} />
         <FilterField label="Subject" placeholder="Exact name or id" {...bind("subject", query.error)} />
+        <FilterField label="Text" placeholder="Ticket or title" {...bind("search", query.error)} />
         <FilterField label="Result" options={RESULTS} {...bind("result", query.error)} />
         <FilterField label="Since" placeholder="24h, or a time" {...bind("since", query.error)} />
         <FilterField label="Until" placeholder="1h, or a time" {...bind("until", query.error)} />
@@ -62,13 +65,7 @@ export function AuditPage(): ReactNode {
                   Result: ({ result }) => <Badge state={result} />,
                   Subject: subjectOf,
                   Actor: actorOf,
-                  Detail: ({ code, detail = code, commit }) =>
-                    (detail ?? commit) !== undefined && (
-                      <>
-                        {detail !== undefined && <Sentence>{detail}</Sentence>}
-                        <Commit commit={commit} />
-                      </>
-                    ),
+                  Detail: detailOf,
                   Time: ({ time }) => <Time at={time} />,
                 }}
               />
@@ -86,11 +83,24 @@ function subjectOf({ subject }: AuditEntry): ReactNode {
   return /^p-[a-z0-9]{8}(?:-\d+)?$/u.test(subject) ? <Links to="plans" names={[subject]} /> : <Name>{subject}</Name>;
 }
 
+function detailOf(entry: AuditEntry): ReactNode {
+  const text = entryText(entry) ?? entry.code;
+  return (
+    (text ?? entry.commit) !== undefined && (
+      <>
+        {text !== undefined && <Sentence>{text}</Sentence>}
+        <Commit commit={entry.commit} />
+      </>
+    )
+  );
+}
+
 function actorOf(entry: AuditEntry): ReactNode {
   const source = sourceText(entry) ?? entry.address;
   return (
     <>
       {entry.actor !== undefined && <Name>{entry.actor}</Name>}
+      {auditActor(entry) !== entry.actor && <div className="muted">{UNVERIFIED}</div>}
       <AgentMark agent={entry.agent} />
       {source !== undefined && (
         <div className="muted">

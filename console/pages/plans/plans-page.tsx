@@ -11,17 +11,9 @@ import { Search, StateSelect, matches } from "../../components/search.tsx";
 import { useFilter } from "../../components/url-state.ts";
 import { useRole } from "../identity/session.ts";
 import { ChangeTable } from "./change-table.tsx";
-import { shownState } from "./plan-labels.ts";
 
 const NEWEST = 200;
 const UNFINISHED: readonly string[] = CHANGE_STATUSES.filter((each) => each !== "applied" && each !== "cancelled");
-
-/** For `?state=` in bookmarks of earlier releases. Any other value is the state of the current plan. */
-const EARLIER_FILTERS = new Map([
-  ["waiting", "needs-approval"],
-  ["held", "scheduled"],
-  ["unresolved", "needs-attention"],
-]);
 
 export function useInbox(): UseQueryResult<readonly PlanSummary[]> {
   return useRoute("GET /v1/inbox", {}, { ...POLL, enabled: useRole("approver") });
@@ -36,11 +28,6 @@ export function InboxPage(): ReactNode {
       <Loaded query={inbox}>{(plans) => <ChangeTable plans={plans} empty="No change needs your approval." />}</Loaded>
     </>
   );
-}
-
-function hasStatus(plan: PlanSummary, wanted: string): boolean {
-  const isStatus = CHANGE_STATUSES.some((status) => status === wanted);
-  return wanted === (isStatus ? plan.change?.status : shownState(plan));
 }
 
 function searchedTexts(plan: PlanSummary): readonly (string | undefined)[] {
@@ -62,23 +49,19 @@ function searchedTexts(plan: PlanSummary): readonly (string | undefined)[] {
 
 export function PlansPage(): ReactNode {
   const [search, setSearch] = useFilter("q");
-  const [chosen, setStatus] = useFilter("status");
-  const [state, setState] = useFilter("state");
+  const [status, setStatus] = useFilter("status");
   const [range, setRange] = useFilter("range");
-  const status = chosen === "" ? (EARLIER_FILTERS.get(state) ?? state) : chosen;
   const isWhole = range === "all" || search !== "" || status !== "";
   const query = UNFINISHED.includes(status)
     ? ({ state: "unfinished" } as const)
     : ({ per: "change", limit: isWhole ? undefined : NEWEST } as const);
   const all = useRoute("GET /v1/plans", { query }, POLL);
-  const choose = (value: string): void => {
-    setState("");
-    setStatus(value);
-  };
   const list = (plans: readonly PlanSummary[]): ReactNode => (
     <ChangeTable
       key={`${status} ${search}`}
-      plans={plans.filter((plan) => (status === "" || hasStatus(plan, status)) && matches(search, searchedTexts(plan)))}
+      plans={plans.filter(
+        (plan) => (status === "" || plan.change?.status === status) && matches(search, searchedTexts(plan)),
+      )}
       empty={plans.length > 0 || status !== "" ? "No change matches the filters." : "No changes yet."}
     />
   );
@@ -86,7 +69,7 @@ export function PlansPage(): ReactNode {
     <>
       <PageHeader title="Changes" about="Nothing is sent to a device until a person approves it.">
         <Search label="Filter by title, ticket or device" value={search} onChange={setSearch} />
-        <StateSelect label="Status" states={CHANGE_STATUSES} value={status} onChange={choose} />
+        <StateSelect label="Status" states={CHANGE_STATUSES} value={status} onChange={setStatus} />
       </PageHeader>
       <Loaded query={all}>{list}</Loaded>
       {!isWhole && all.data?.length === NEWEST && (

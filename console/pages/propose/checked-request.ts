@@ -10,7 +10,10 @@ import { finished } from "../../api/submissions.ts";
 import { DIFF_PAGE } from "../../components/diff.tsx";
 import { type RequestDetails, requestBody } from "../changes/request-fields.tsx";
 
-export type Permissions = Pick<ChangeOptions, "managementPath" | "unmatchedLines" | "policy" | "includeDrift">;
+export type Permissions = Pick<
+  ChangeOptions,
+  "managementPath" | "unmatchedLines" | "policy" | "includeDrift" | "expectLoss" | "expectGain"
+>;
 export type SentOptions = Permissions & RequestDetails & { readonly mode: "plan" | "preview"; readonly review?: true };
 
 export interface Checked {

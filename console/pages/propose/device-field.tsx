@@ -1,5 +1,5 @@
 /** The devices of a change, by names or a selector, and the syntax that they take. */
-import type { ReactNode } from "react";
+import { type ReactNode, type Ref, useId } from "react";
 import type { DeviceView } from "../../../contract/api/devices/views.ts";
 import { isSelector, selectDevices } from "../../../model/device-selector.ts";
 import { compareNames, deviceRanges } from "../../../plan/review/device-ranges.ts";
@@ -16,12 +16,19 @@ export interface Targets {
 
 const SUGGESTIONS = 20;
 
-export function targetsOf(typed: string, all: readonly DeviceView[], isOwn: (device: DeviceView) => boolean): Targets {
+/** `taken` are the devices that have other lines in the same change. */
+export function targetsOf(
+  typed: string,
+  all: readonly DeviceView[],
+  isOwn: (device: DeviceView) => boolean,
+  taken: ReadonlySet<DeviceView>,
+): Targets {
   const found = lookUp(typed, all);
   const obstacles: readonly (readonly [string, (device: DeviceView) => boolean])[] = [
     ["You do not have the operator role on", (device) => !isOwn(device)],
     ["Tenure can only read", ({ isReadOnly }) => isReadOnly === true],
     ["Tenure has not yet imported", ({ sync }) => sync.kind === "not-imported"],
+    ["A device can have only one text, and there is one above for", (device) => taken.has(device)],
   ];
   for (const [text, applies] of obstacles) {
     const names = found.devices.filter(applies).map(({ name }) => name);
@@ -53,9 +60,11 @@ interface FieldProps {
   readonly targets: Targets;
   /** The names to suggest. */
   readonly names: readonly string[];
+  readonly ref: Ref<HTMLInputElement>;
 }
 
-export function DeviceField({ value, onChange, targets, names }: FieldProps): ReactNode {
+export function DeviceField({ value, onChange, targets, names, ref }: FieldProps): ReactNode {
+  const list = useId();
   const head = value.slice(0, value.lastIndexOf(",") + 1);
   const last = value.slice(head.length).trim();
   const suggested = names.filter((name) => name.includes(last) && name !== last).sort(compareNames);
@@ -64,7 +73,6 @@ export function DeviceField({ value, onChange, targets, names }: FieldProps): Re
       <TextField
         label="Devices"
         placeholder="e.g. sw1,sw2 or site=ams"
-        list="device-names"
         autoCapitalize="none"
         spellCheck={false}
         aria-invalid={targets.problem !== undefined}
@@ -73,9 +81,12 @@ export function DeviceField({ value, onChange, targets, names }: FieldProps): Re
             <Resolved targets={targets} />
           </span>
         }
-        {...{ value, onChange }}
+        value={value}
+        onChange={onChange}
+        list={list}
+        ref={ref}
       />
-      <datalist id="device-names">
+      <datalist id={list}>
         {suggested.slice(0, SUGGESTIONS).map((name) => (
           <option key={name} value={head + name} />
         ))}
@@ -113,7 +124,10 @@ export function SyntaxHint({ devices }: Pick<Targets, "devices">): ReactNode {
     const names = groups.length === 1 ? "" : ` for ${deviceRanges(same.map(({ name }) => name))}`;
     return `Write ${syntax}${names}.`;
   });
-  const closing = groups.length > 1 ? "One text must fit all devices." : "Everything else on a device stays as it is.";
+  const closing =
+    groups.length > 1
+      ? "If one text cannot fit them all, add lines for other devices below."
+      : "Everything else on a device stays as it is.";
   return (
     <p className="hint">
       <Sentence>{groups.length === 0 ? "Choose devices to see their syntax." : [...hints, closing].join(" ")}</Sentence>

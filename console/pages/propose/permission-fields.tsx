@@ -11,7 +11,16 @@ interface Offer {
   readonly hint: string;
 }
 
-const OFFERS: Readonly<Record<keyof Permissions, Offer>> = {
+/** Any request can make these. */
+const STATEMENTS = [
+  { field: "expectLoss", cause: "unstated-loss", label: (subject: string) => `The loss of ${subject} is intended` },
+  { field: "expectGain", cause: "unstated-gain", label: (subject: string) => `These routes are meant for ${subject}` },
+] as const;
+
+type Statement = (typeof STATEMENTS)[number];
+type OfferName = Exclude<keyof Permissions, Statement["field"]>;
+
+const OFFERS: Readonly<Record<OfferName, Offer>> = {
   managementPath: {
     cause: "management-path",
     grants: { managementPath: "allow" },
@@ -45,10 +54,16 @@ export function causesOf(error: Error | null): readonly (string | undefined)[] {
   return [code, ...reasons.map((each) => each.code), ...diagnostics.flatMap((each) => [each.code, each.reason])];
 }
 
+/** The statements that a refusal asks for. */
+function unstated(error: Error | null, { cause }: Statement): readonly string[] {
+  const reasons = error instanceof ApiError ? (error.body.reasons ?? []) : [];
+  return reasons.flatMap(({ code, subject }) => (code === cause ? (subject?.name ?? []) : []));
+}
+
 interface FieldsProps {
   readonly request: CheckedRequest;
   /** Those that the request can take. */
-  readonly names: readonly (keyof Permissions)[];
+  readonly names: readonly OfferName[];
 }
 
 /** A change of one repeats the check. */
@@ -60,6 +75,7 @@ export function PermissionFields({ request, names }: FieldsProps): ReactNode {
     <Options
       names={names}
       causes={causes}
+      error={submitError ?? checkError}
       value={permissions}
       isDisabled={request.isSubmitting}
       onChange={request.check}
@@ -74,17 +90,34 @@ interface ChoiceProps {
 
 /** For a form that is submitted without a check. `error` is that of its last submission. */
 export function RefusalOptions({ error, ...choice }: ChoiceProps & { readonly error: Error | null }): ReactNode {
-  return <Options {...choice} names={["managementPath", "unmatchedLines", "policy"]} causes={causesOf(error)} />;
+  return (
+    <Options
+      {...choice}
+      names={["managementPath", "unmatchedLines", "policy"]}
+      causes={causesOf(error)}
+      error={error}
+    />
+  );
 }
 
 interface OptionsProps extends ChoiceProps, Pick<FieldsProps, "names"> {
   readonly causes: readonly (string | undefined)[];
+  readonly error: Error | null;
   readonly isDisabled?: boolean;
 }
 
-function Options({ names, causes, value, isDisabled, onChange }: OptionsProps): ReactNode {
+function Options({ names, causes, error, value, isDisabled, onChange }: OptionsProps): ReactNode {
   const offered = names.filter((name) => value[name] !== undefined || causes.includes(OFFERS[name].cause));
-  if (offered.length === 0) return null;
+  const statements = STATEMENTS.flatMap((statement) => {
+    const subjects = new Set([...(value[statement.field] ?? []), ...unstated(error, statement)]);
+    return [...subjects].sort().map((subject) => ({ ...statement, subject }));
+  });
+  if (offered.length + statements.length === 0) return null;
+  const state = (field: Statement["field"], subject: string, isIntended: boolean): void => {
+    const others = (value[field] ?? []).filter((each) => each !== subject);
+    const all = isIntended ? [...others, subject] : others;
+    onChange({ ...value, [field]: all.length === 0 ? undefined : all });
+  };
   return (
     <fieldset className="permissions" aria-label="Options" disabled={isDisabled}>
       {offered.map((name) => {
@@ -102,6 +135,19 @@ function Options({ names, causes, value, isDisabled, onChange }: OptionsProps): 
           </label>
         );
       })}
+      {statements.map(({ field, label, subject }) => (
+        <label key={`${field} ${subject}`}>
+          <input
+            type="checkbox"
+            checked={value[field]?.includes(subject) === true}
+            onChange={({ target }) => state(field, subject, target.checked)}
+          />
+          <span>
+            <strong>{label(subject)}</strong>{" "}
+            <span className="hint">The approver sees this, and no check undoes the change for it.</span>
+          </span>
+        </label>
+      ))}
     </fieldset>
   );
 }

@@ -5,14 +5,17 @@ import { ApiError } from "../../api/request.ts";
 import { Sentence } from "../../components/text.tsx";
 
 export interface Problem {
+  /** The file name under which the text with that line was sent. */
+  readonly source?: string | undefined;
   readonly line?: number | undefined;
   readonly message: string;
   /** The node, the expected form and the remedy. */
   readonly advice: readonly string[];
 }
 
-/** The file name under which the editor's text is sent. */
-export const SOURCE = "the text";
+/** The file name under which the text of an editor is sent. */
+export const sourceName = (key: number): string => `text ${key}`;
+const SOURCE_NAME = /^text \d+$/u;
 
 export function problemsOf(error: Error | null): readonly Problem[] {
   if (error === null) return [];
@@ -35,10 +38,10 @@ interface Finding extends Pick<Diagnostic, "message" | "places"> {
 
 function problemOf({ message, places, expected, remedy }: Finding): Problem {
   const positions = places.flatMap((place) => (place.kind === "source" ? place.position : []));
-  const line = positions.find(({ source }) => source === SOURCE)?.line;
+  const { source, line } = positions.find((each) => SOURCE_NAME.test(each.source)) ?? {};
   const nodes = places.flatMap((place) => (place.kind === "instance" && line === undefined ? `At ${place.path}` : []));
   const advice = [...nodes, expected && `Expected ${expected}`, remedy && `To fix it: ${remedy}`];
-  return { line, message, advice: advice.flatMap((each) => each ?? []) };
+  return { source, line, message, advice: advice.flatMap((each) => each ?? []) };
 }
 
 interface ProblemsProps {

@@ -75,6 +75,6 @@ export function goodNews({ status, git, compliance }: NetworkFacts): readonly st
   return [
     ...(inSync > 0 ? [`${share} in sync.`] : []),
     ...(isInGit && git?.devices.length === 0 ? ["Git is up to date."] : []),
-    ...(pass > 0 && fail + unknown + waived === 0 ? ["Desired state meets every compliance rule."] : []),
+    ...(pass > 0 && fail + unknown + waived === 0 ? ["The devices meet every compliance rule."] : []),
   ];
 }

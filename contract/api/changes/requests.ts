@@ -1,9 +1,13 @@
 import { z } from "zod";
 import { DURATION_FORM, parseDuration } from "../../../model/duration.ts";
 import { amountForm, isAmount } from "../../../plan/rollout/rollout.ts";
-import { checkListSchema } from "../../../services/documents/checks/check-spec.ts";
+import {
+  checkListSchema,
+  checkTimingSchema,
+  expectGainSchema,
+  expectLossSchema,
+} from "../../../services/documents/checks/check-spec.ts";
 import type { Output } from "../schema.ts";
-import type { PlanReader } from "../../plan-reader.ts";
 
 const text = z.string().min(1);
 
@@ -47,9 +51,13 @@ export const permissionsShape = {
     .describe("Verifies with these credentials, and switches each written device to them. Needs the role admin."),
   rollout: rollout.optional(),
   checks: checkListSchema.optional(),
+  expectLoss: expectLossSchema.optional(),
+  expectGain: expectGainSchema.optional(),
+  checkTiming: checkTimingSchema.optional(),
+  noCheck: z.literal(true).optional().describe("Turns the default state check off."),
   serviceChecks: z.enum(["run", "skip"]).optional().describe("`skip` leaves out the checks that services define."),
 };
-export type PlanPermissions = Output<z.ZodObject<typeof permissionsShape>> & PlanReader;
+export type PlanPermissions = Output<z.ZodObject<typeof permissionsShape>>;
 
 export const changeOptionsShape = {
   mode: z
@@ -63,12 +71,14 @@ export const repairShape = {
   repair: z
     .union([z.boolean(), z.array(text).min(1).max(10_000)])
     .optional()
-    .describe("The services whose overrides and known drift are corrected: all, none, or these. The default is all."),
+    .describe(
+      "The services whose overrides and known drift are corrected: all, none, or these. The default is all, or none with `directories`.",
+    ),
   allTargets: z.boolean().optional().describe("Also read and correct the devices on which nothing changes."),
 };
 
 export const changeOptions = z.strictObject(changeOptionsShape);
-export type ChangeOptions = Output<typeof changeOptions> & PlanReader;
+export type ChangeOptions = Output<typeof changeOptions>;
 
 export const rollbackRequest = z.strictObject({
   to: z.number().int().min(1, "a revision number of 1 or higher"),
@@ -103,6 +113,18 @@ const insert = z.discriminatedUnion("where", [
   z.strictObject({ where: z.enum(["before", "after"]), anchor: z.string() }),
 ]);
 
+const file = z.strictObject({ name: text, text: z.string() });
+
+export const loadShape = {
+  file,
+  also: z
+    .array(z.strictObject({ devices: z.array(text).min(1), file }))
+    .max(1000)
+    .optional()
+    .describe("Further devices with their own files, in the same plan. A device can have only one file."),
+  replace: z.array(text).max(200).optional().describe("Subtrees in which all that a device's file lacks is deleted."),
+};
+
 const edit = z.discriminatedUnion("kind", [
   z
     .strictObject({
@@ -121,11 +143,7 @@ const edit = z.discriminatedUnion("kind", [
     path: text,
     also: z.array(text).max(200).optional().describe("Further paths to delete."),
   }),
-  z.strictObject({
-    kind: z.literal("load"),
-    file: z.strictObject({ name: text, text: z.string() }),
-    replace: z.array(text).max(200).optional().describe("Subtrees in which all that the file lacks is deleted."),
-  }),
+  z.strictObject({ kind: z.literal("load"), ...loadShape }),
 ]);
 
 export const editRequest = z.strictObject({ devices: z.array(text).min(1), edit, review, ...changeOptionsShape });
@@ -134,7 +152,7 @@ export type EditRequest = Output<typeof editRequest>;
 /** The violations that the fix of a compliance rule corrects. */
 export const fixScopeShape = {
   selector: text.optional().describe("A device name or a selector. The default is all devices."),
-  running: z.boolean().optional().describe("Correct the violations of the running configuration as last read."),
+  running: z.boolean().optional().describe("The default is the last read. False corrects desired state."),
 };
 
 /** It has no field that records a change, names a commit, prunes or lifts a safeguard. */

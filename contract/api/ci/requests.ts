@@ -2,7 +2,6 @@ import { z } from "zod";
 import { changeOptionsShape, repairShape } from "../changes/requests.ts";
 import type { Output } from "../schema.ts";
 import { allowDiverged, checkout, commitId } from "./commits.ts";
-import type { PlanReader } from "../../plan-reader.ts";
 import { procedureFiles } from "../plans/requests.ts";
 
 const path = z
@@ -54,7 +53,7 @@ export const ciPlanRequest = z.strictObject({
   head: commitId.optional().describe("The pull request's head that the job runs for."),
   mergeGroup: z.string().min(1).max(1000).optional().describe("The checkout's ref in a merge queue or merge train."),
 });
-export type CiPlanRequest = Output<typeof ciPlanRequest> & PlanReader;
+export type CiPlanRequest = Output<typeof ciPlanRequest>;
 
 export const ciApplyRequest = z.strictObject({
   ...shared,
@@ -62,7 +61,7 @@ export const ciApplyRequest = z.strictObject({
   pullRequest: ciPlanRequest.shape.pullRequest.optional().describe("An open one is applied before its merge."),
   head: ciPlanRequest.shape.head,
 });
-export type CiApplyRequest = Output<typeof ciApplyRequest> & PlanReader;
+export type CiApplyRequest = Output<typeof ciApplyRequest>;
 
 export const ciMergesRequest = z.strictObject({
   repository: shared.repository,

@@ -26,4 +26,13 @@ export const termName = statedTerms.keyof();
 export type TermName = Output<typeof termName>;
 
 /** None of them lifts a safeguard. A new option is refused until it is listed here or in the repository's `terms`. */
-export const DEFAULT_TERMS: readonly TermName[] = ["window", "policy", "rollout", "checks", "witness", "reportState"];
+export const DEFAULT_TERMS: readonly TermName[] = [
+  "window",
+  "policy",
+  "rollout",
+  "checks",
+  "expectLoss",
+  "expectGain",
+  "witness",
+  "reportState",
+];

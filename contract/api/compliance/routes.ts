@@ -8,16 +8,18 @@ import { complianceReport } from "./views.ts";
 
 const reportQuery = revisionQuery.extend({
   selector: z.string().min(1).optional().describe("A device name or a selector. The default is all devices."),
-  running: runningFlag,
+  running: runningFlag.describe(
+    "The default is the last read of each device. `false`, `revision` and `at` check desired state.",
+  ),
   rule: z.string().min(1).optional(),
 });
 
 export const complianceRoutes = {
   "GET /v1/compliance": {
     role: "viewer",
-    summary: "Check desired state or running configuration against the compliance rules",
+    summary: "Check the last reads or desired state against the compliance rules",
     query: reportQuery.extend({
-      detail: z.enum(["all", "counts"]).default("all").describe("`counts` leaves `results` empty."),
+      detail: z.enum(["all", "counts"]).default("all").describe("`counts` leaves `results` and `reads` empty."),
     }),
     reply: complianceReport,
   },

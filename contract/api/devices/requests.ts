@@ -8,7 +8,6 @@ import { credentials, permissionsShape, windowShape } from "../changes/requests.
 import { deviceSelection, durationField, strings } from "../common.ts";
 import { INVENTORY_BATCH } from "../protocol.ts";
 import type { Input, Output } from "../schema.ts";
-import type { PlanReader } from "../../plan-reader.ts";
 import { INVENTORY_DEVICES } from "../../../model/input-limits.ts";
 
 const text = z.string().min(1);
@@ -189,7 +188,7 @@ export const importRequest = z.strictObject({
     .enum(["keep", "overwrite"])
     .optional()
     .describe(
-      "keep: convert the desired configuration to the device's modules instead of replacing it. overwrite: replace it even if the device may be new hardware.",
+      "For a device that has desired state. By default its drift is listed, and not accepted. keep: take only its modules, to restore it afterwards. overwrite: accept its drift without a plan.",
     ),
 });
 export type ImportRequest = Output<typeof importRequest>;
@@ -233,7 +232,7 @@ export const deviceTestRequest = z.strictObject({
   comment: permissionsShape.comment,
   ...windowShape,
 });
-export type DeviceTestRequest = Output<typeof deviceTestRequest> & PlanReader;
+export type DeviceTestRequest = Output<typeof deviceTestRequest>;
 
 export const resolveRequest = z.strictObject({
   force: z.boolean().optional().describe("Release the device even though its state is unknown."),

@@ -44,6 +44,19 @@ const importOutcome = z.discriminatedUnion("kind", [
       .describe("In a first import: the profile, if it only guesses which lines have secrets."),
   }),
   outcome("unchanged", "UnchangedDevice", { items: z.int() }),
+  outcome("drift", "DriftedImport", {
+    differences: z.int().describe("The nodes in which the device differs. They did not become desired state."),
+    report: z.string().describe("The digest of the document that lists them, and the unfit nodes."),
+    imported: z
+      .object({
+        revision: z.int(),
+        changed: z.int().describe("Newly readable nodes, and nodes that are now encrypted."),
+        unfit: z.int().describe("Removed nodes that the device's new modules do not allow."),
+        affectedServices: strings,
+      })
+      .exactOptional()
+      .describe("Present if the import changes desired state, as for new modules."),
+  }),
   failedRead,
 ]);
 

@@ -109,6 +109,8 @@ export const syncState = z
       desired: z.int().describe("The newest revision of the device. Whether the device matches it is not known."),
       last: lastCheck.optional(),
       readFailed: z.boolean().optional().describe("The device matched this revision, but a later read failed."),
+      cause: z.enum(["old", "partial"]).optional().describe("The last comparison is too old, or left a part out."),
+      reason: optionalText.describe("`cause` in words."),
     }),
     z.object({ kind: z.literal("in-sync"), ...checkShape }),
     z.object({ kind: z.literal("drift"), ...checkShape, message: z.string() }),
@@ -179,7 +181,7 @@ const scopeReport = schemaOf<ScopeReport>()(
     unmanaged: z.array(z.object({ path: z.string(), reason: z.enum(UNMANAGED_REASONS), message: z.string() })),
     warnings: z.array(z.object({ code: z.string(), path: z.string(), message: z.string(), count: z.int() })),
     excludedModules: strings,
-    possibleSecrets: strings,
+    possibleSecrets: strings.exactOptional().describe("Only in the report of a read from before 0.31."),
   }),
 ).meta({ id: "ScopeReport", description: "The configuration that a read left unmanaged." });
 

@@ -12,6 +12,8 @@ export const exportedDevice = runningState
   .pick({ device: true, name: true, latest: true, readAt: true, missed: true })
   .extend({
     removed: z.boolean(),
+    paused: z.boolean(),
+    isOverdue: z.boolean().describe("Its last read is too old."),
     damage: z.string().optional().describe("Why its versions cannot be listed."),
     readError: z.string().optional().describe("Why its last read failed."),
     ...fileShape,

@@ -13,6 +13,7 @@ const documents = z.object({ count: z.int(), bytes: z.int() });
 const pruneView = z
   .object({
     alreadyThere: z.boolean().describe("A prune with this key has already run."),
+    backup: z.string().optional().describe("The summary of the backup that was made first."),
     dropped: records
       .extend({ revisions: z.int(), bytes: z.int() })
       .optional()
@@ -42,7 +43,8 @@ const backupView = z
     time: z.string(),
     records: records.extend({ digest: z.string() }),
     revision: z.int(),
-    secretKeys: z.array(z.string()).describe("The ids of the keys that its secrets need. The keys are not included."),
+    secretKeys: z.array(z.string()).describe("The ids of the keys that its secrets need."),
+    hasKeys: z.boolean().optional().describe("It holds these keys, encrypted to the recovery key."),
     documents,
   })
   .meta({ id: "Backup" });

@@ -63,6 +63,7 @@ export const auditQuery = z.object({
   actor: z.string().optional(),
   subject: z.string().optional(),
   action: z.string().describe("The start of an action, such as plan or plan.approve").optional(),
+  search: z.string().describe("A part of a title, ticket, name or reason, in any case").optional(),
   result: auditEntry.shape.result.optional(),
   since: time,
   until: time,

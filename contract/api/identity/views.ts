@@ -100,13 +100,17 @@ export type IssuedToken = Output<typeof issuedToken>;
 
 export const auditEntry = z
   .object({
-    id: z.int().describe("Counts from 1, without gaps."),
+    id: z.int().describe("Counts from 1. A `started` entry is left out once its request has a result."),
     time: z.string(),
     action: z.string().describe("Such as `plan.approve` for a request, or `plan.applied` for a change of state."),
-    result: z.enum(["ok", "refused", "failed"]),
+    result: z.enum(["ok", "refused", "failed", "started"]).describe("`started`: the request has not ended."),
     actor: z.string().optional().describe("Absent if Tenure acted, or the caller is unknown."),
     agent: z.string().optional().describe("The agent that sent the request or proposed the plan."),
     subject: z.string().optional().describe("A plan id, or the name of a device, service or user."),
+    run: z.string().optional().describe("The run that the request started."),
+    change: z.string().optional().describe("The id of the change that the request asked for."),
+    title: z.string().optional(),
+    ticket: z.string().optional().describe("The comment of that change."),
     code: z.string().optional(),
     detail: z.string().optional(),
     digest: z.string().optional(),
@@ -114,7 +118,8 @@ export const auditEntry = z
     ...decisionSource,
     record: z.int().optional().describe("The journal record that the entry was copied from."),
     device: z.string().optional().describe("The device's id, in entries about drift."),
-    devices: z.string().optional().describe("In `procedure.unreverted`: the first 20 names, separated by spaces."),
+    devices: z.string().optional().describe("The first 20 names, separated by spaces."),
+    services: z.string().optional().describe("The first 20 names, separated by spaces."),
     version: runningVersion.optional().describe("In `device.changed`: the new version of the running configuration."),
     origin: originSummary.optional().describe("In `origin.changed`: the new state of the origin in `subject`."),
     violations: z

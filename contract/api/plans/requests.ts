@@ -36,7 +36,8 @@ export const reviewQuery = pageQuery.extend({
 export type ReviewQuery = Output<typeof reviewQuery>;
 
 export const createRequest = z.strictObject({
-  devices: deviceSelection,
+  devices: deviceSelection.describe("Names, ids or selectors. Required without `all`."),
+  all: z.literal(true).optional().describe("All managed devices."),
   direction: z.enum(["enforce", "accept"]),
   paths: z.array(z.string().min(1)).optional(),
   policy: z.enum(["all-or-nothing", "per-device"]).optional(),

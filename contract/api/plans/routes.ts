@@ -19,6 +19,7 @@ import {
 } from "./requests.ts";
 import { changeEvent } from "./timeline.ts";
 import {
+  approvalSignalReply,
   decisionReply,
   deviceRequests,
   exceptionReply,
@@ -144,6 +145,13 @@ export const planRoutes = {
     role: "approver",
     summary: "Approve a plan by its digest",
     body: approveRequest,
+  },
+  "POST /v1/plans/:plan/approval-signal": {
+    ...decision,
+    role: "approver",
+    summary: "Get a Temporal signal that approves a plan",
+    body: approveRequest,
+    reply: approvalSignalReply,
   },
   "POST /v1/plans/:plan/reject": { ...decision, role: "approver", summary: "Reject a plan", body: rejectRequest },
   "POST /v1/plans/:plan/withdraw": { ...decision, role: "operator", summary: "Withdraw a plan", body: commentRequest },

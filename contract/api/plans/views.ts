@@ -103,7 +103,7 @@ export const testReport = schemaOf<TestReport>()(
 ).meta({ id: "DeviceTestReport" });
 
 const planOutcome = schemaOf<
-  Omit<DeviceOutcome, "transaction" | "shown" | "failureType"> & { readonly name: string }
+  Omit<DeviceOutcome, "transaction" | "shown" | "baseline" | "failureType"> & { readonly name: string }
 >()(
   z.object({
     device: z.string(),
@@ -181,10 +181,6 @@ export const planDetail = planSummary
     change: changeDetail.optional(),
     remarks: strings.describe("Warnings to read before approving or starting it."),
     cautions: strings.optional().describe("The remarks that its documents do not show, such as paused writes."),
-    headerNotes: z
-      .record(z.string(), z.unknown())
-      .optional()
-      .describe("If its header has the format of 0.4.0: the members that it lacks or shortens, such as `undone`."),
     weakTransports: strings.optional().describe("Those of the cautions that concern TLS."),
     blockedBy: reasonList.describe("What is known to stop the apply of a plan that has not started."),
     compliance: compliance.optional(),
@@ -336,3 +332,13 @@ export const decisionReply = z
   })
   .meta({ id: "DecisionReply" });
 export type DecisionAnswer = Output<typeof decisionReply>;
+
+export const approvalSignalReply = z
+  .object({
+    workflowId: z.string(),
+    input: z
+      .object({ digest: z.string(), approver: z.string(), hold: z.enum(["hold", "start"]), proof: z.string() })
+      .describe("The argument of the signal `approve`. It is valid once, for 15 minutes, and only unchanged."),
+  })
+  .meta({ id: "ApprovalSignal" });
+export type ApprovalSignalView = Output<typeof approvalSignalReply>;

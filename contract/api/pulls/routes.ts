@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { REST_REASONS } from "../../../services/discovery/findings.ts";
+import { loadShape } from "../changes/requests.ts";
 import { startedRun, strings } from "../common.ts";
 import type { RouteTable } from "../route.ts";
 import type { Output } from "../schema.ts";
@@ -25,7 +26,7 @@ const pullRequest = z.strictObject({
       "The files will not be edited. Otherwise the server remembers the edits, for the next pull of `directory`.",
     ),
   load: z
-    .strictObject({ devices: z.array(text).min(1), file, replace: z.array(text).max(200).optional() })
+    .strictObject({ devices: z.array(text).min(1), ...loadShape })
     .optional()
     .describe("Write only this change, which is not made in desired state."),
 });

@@ -34,6 +34,7 @@ const reportRow = z
     detail: z.string().optional().describe("For people."),
     ...request,
     author: z.string().optional().describe("The person who asked for it, or the last editor that the device names."),
+    unverified: strings.optional().describe("The approvers whose names Tenure did not verify."),
     change: z.string().optional(),
     plan: z.string().optional(),
     commit: z.string().optional(),

@@ -21,10 +21,6 @@ export type TextForm = Output<typeof textForm>;
 export const runningTextQuery = versionQuery.extend({
   as: textForm.default("text"),
   path: z.string().optional(),
-  maskPossibleSecrets: z
-    .enum(["true", "false"])
-    .optional()
-    .describe("Also redact the leafs that look like secrets but match no secret rule, as an export does."),
 });
 export type RunningTextQuery = Output<typeof runningTextQuery>;
 

@@ -39,13 +39,21 @@ export const systemRoutes = {
   "POST /v1/store/accept-loss": {
     role: "admin",
     summary: "Accept a loss of stored data, end the open plans and read all devices",
-    body: z.strictObject({ comment: z.string().max(500).optional() }),
+    body: z.strictObject({
+      comment: z.string().max(500).optional(),
+      keepTokens: z.literal(true).optional().describe("By default, all personal tokens are revoked."),
+    }),
     reply: acceptedLoss,
   },
   "POST /v1/store/accept-clock": {
     role: "admin",
     summary: "Confirm that the server's clock is right, and clear the alerts about it",
     reply: z.object({ time: z.string().describe("The time on the server's clock.") }).meta({ id: "AcceptedClock" }),
+  },
+  "POST /v1/store/resume": {
+    role: "admin",
+    summary: "Put a restored server into service",
+    reply: z.object({ wasPaused: z.boolean() }).meta({ id: "ResumedServer" }),
   },
   "GET /v1/openapi.json": {
     role: "viewer",

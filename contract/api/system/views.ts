@@ -144,6 +144,7 @@ export const statusView = z
       .optional()
       .describe("Devices that are quarantined or whose configuration is not saved."),
     upkeep: z.array(upkeepView).optional().describe("The scheduled tasks that are switched on."),
+    lastBackup: z.string().optional().describe("When the last backup was made without a schedule."),
     holders: z.array(lockLine),
     waiters: z.array(lockLine),
   })

@@ -73,6 +73,7 @@ const facts: z.ZodType<ReportedFacts> = z.strictObject({
   learned: text,
   baseline: text,
   stateReport: stateReportSchema.exactOptional(),
+  failedReads: count,
   warnings: strings.exactOptional(),
   failure: text,
   failureReason: reasonFacts.extend({ failureType }).exactOptional(),
@@ -83,7 +84,7 @@ const facts: z.ZodType<ReportedFacts> = z.strictObject({
   saving: z
     .union([
       z.object({ kind: z.literal("saved") }),
-      z.object({ kind: z.enum(["failed", "disabled", "unsupported"]), message: z.string() }),
+      z.object({ kind: z.enum(["failed", "withheld", "disabled", "unsupported"]), message: z.string() }),
     ])
     .exactOptional(),
   outcome: outcome.exactOptional(),

@@ -35,6 +35,12 @@ export const workerRoutes = {
     body: fenceRequest,
     reply: z.custom<JobAnswer>(),
   },
+  "POST /internal/v1/save-checks": {
+    role,
+    summary: "Ask whether a read of a device has drift that must not be saved",
+    body: z.strictObject({ observation: z.string(), plan: z.string().optional() }),
+    reply: z.object({ refusal: z.string().optional() }),
+  },
   "POST /internal/v1/save-intents": {
     role,
     summary: "Announce a save outside a transaction",

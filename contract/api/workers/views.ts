@@ -2,6 +2,8 @@ import { z } from "zod";
 import { strings } from "../common.ts";
 import type { Output } from "../schema.ts";
 
+export const payloadKeySchema = z.object({ key: z.string().regex(/^[\w+/]{43}=$/u), since: z.number() });
+
 /** Workers of every release read this to decide whether they match the server, so fields are only ever added. */
 export const workerSettings = z.object({
   version: z.string(),
@@ -10,6 +12,7 @@ export const workerSettings = z.object({
   scope: z.string().describe("The prefix of task queues and workflow ids."),
   providers: strings.optional().describe("The enabled providers. Absent: all."),
   secretKey: z.string().describe("The id of the key that encrypts new secrets."),
+  payloadKey: payloadKeySchema.optional().describe("Encrypts Temporal's payloads. Absent before 0.31.0."),
 });
 export type WorkerSettings = Output<typeof workerSettings>;
 

@@ -47,6 +47,6 @@ cases:
 
   - name: an eBGP peer without policies
     documents:
-      - { kind: BGPPeer, name: peer, targets: [sw1], spec: { address: 203.0.113.5, peerAs: 64511 } }
+      - { kind: BGPPeer, name: peer, targets: [sw1], allRoutes: true, spec: { address: 203.0.113.5, peerAs: 64511 } }
     errors:
       - { code: compliance-violation, text: rule ebgp-policies }

@@ -1,4 +1,5 @@
 /** Reads a connection URL as libpq does. The driver's parser knows one host, and gives `sslmode` other meanings. */
+import { BlockList, isIPv6 } from "node:net";
 import { unescape } from "node:querystring";
 import { StoreError } from "../../store-error.ts";
 
@@ -42,13 +43,13 @@ export interface Host {
   readonly address: string;
   readonly port: number;
   readonly label: string;
+  readonly sslMode: SslMode;
 }
 
 export interface ConnectionUrl {
   /** Never holds a password. */
   readonly description: string;
   readonly hosts: readonly Host[];
-  readonly sslMode: SslMode;
   /** For each host. */
   readonly connectTimeoutMs: number;
   readonly parameters: UrlParameters;
@@ -68,11 +69,10 @@ export function parseConnectionUrl(url: string, environment: NodeJS.ProcessEnv):
   if (!["any", "read-write", "primary", "prefer-standby"].includes(target))
     throw invalid(`has target_session_attrs=${target}, but Tenure needs the primary. Use read-write`);
   if (!/^-?\d{1,6}$/u.test(timeout)) throw invalid("must give connect_timeout in seconds");
-  const hosts = hostsOf(parameters);
+  const hosts = hostsOf(parameters).map((host) => ({ ...host, sslMode: sslModeOf(host, given, parameters) }));
   return {
     description: `PostgreSQL at ${hosts.map(({ label }) => label).join(",")}${dbname === undefined ? "" : `/${dbname}`}`,
     hosts,
-    sslMode: sslModeOf(given, parameters),
     connectTimeoutMs: (Number(timeout) > 0 ? Number(timeout) : CONNECT_TIMEOUT_SECONDS) * 1000,
     parameters,
   };
@@ -96,7 +96,7 @@ function withValues(entries: readonly (readonly (string | undefined)[])[]): UrlP
   return Object.fromEntries(entries.flatMap(([name = "", value = ""]) => (value === "" ? [] : [[name, value]])));
 }
 
-function hostsOf({ hostaddr, host = hostaddr ?? "", port = "" }: UrlParameters): readonly Host[] {
+function hostsOf({ hostaddr, host = hostaddr ?? "", port = "" }: UrlParameters): readonly Omit<Host, "sslMode">[] {
   const [names, ports, addresses] = [host.split(","), port.split(","), (hostaddr ?? host).split(",")];
   if (addresses.length !== names.length) throw invalid("must give one hostaddr for each host");
   if (ports.length > 1 && ports.length !== names.length) throw invalid("must give one port, or one for each host");
@@ -110,10 +110,21 @@ function hostsOf({ hostaddr, host = hostaddr ?? "", port = "" }: UrlParameters):
   });
 }
 
-function sslModeOf(given: UrlParameters, { sslmode, sslrootcert, sslnegotiation }: UrlParameters): SslMode {
+export function isRemote({ address }: Pick<Host, "address">): boolean {
+  if (address.startsWith("/") || address.toLowerCase() === "localhost") return false;
+  const loopback = new BlockList();
+  loopback.addSubnet("127.0.0.0", 8);
+  loopback.addAddress("::1", "ipv6");
+  return !loopback.check(address, isIPv6(address) ? "ipv6" : "ipv4");
+}
+
+/** Unlike libpq, Tenure verifies another machine by default: whoever poses as the database can approve plans. */
+function sslModeOf(host: Pick<Host, "address">, given: UrlParameters, parameters: UrlParameters): SslMode {
+  const { sslmode, sslrootcert, sslnegotiation } = parameters;
   // Such URLs were verified before Tenure followed libpq, and must not fall back to plain text.
   const impliesTls = (given.sslrootcert ?? given.sslcert) !== undefined;
-  const fallback = impliesTls || sslrootcert === "system" || sslnegotiation === "direct" ? "verify-full" : "prefer";
+  const verifies = isRemote(host) || impliesTls || sslrootcert === "system" || sslnegotiation === "direct";
+  const fallback = verifies ? "verify-full" : "prefer";
   const name = given.sslmode ?? DRIVER_MODES.get(given.ssl ?? "") ?? sslmode ?? fallback;
   const mode = SSL_MODES.find((each) => each === (name === "no-verify" ? "require" : name));
   if (mode === undefined) throw invalid(`has sslmode=${name}. Use one of ${SSL_MODES.join(", ")}`);

@@ -32,7 +32,7 @@ export class Connections {
     const hosts = [...this.#url.hosts].sort((a, b) => Number(b === this.#primary) - Number(a === this.#primary));
     const failures: Failure[] = [];
     for (const host of hosts) {
-      const encryptions = encryptionsOf(this.#url, host);
+      const encryptions = encryptionsOf(host);
       for (const encryption of encryptions) {
         try {
           return await this.#connect(host, encryption, signal);

@@ -1,19 +1,19 @@
 /** What each `sslmode` tries and verifies: https://www.postgresql.org/docs/current/libpq-ssl.html */
-import { BlockList, isIP, isIPv6 } from "node:net";
+import { isIP } from "node:net";
 import { join } from "node:path";
 import { type ConnectionOptions, type PeerCertificate, checkServerIdentity } from "node:tls";
 import { errorCode } from "../../../runtime/durable-folder.ts";
 import { errorMessage } from "../../../runtime/error-message.ts";
 import { isMissing } from "../../disk/files.ts";
-import type { ConnectionUrl, Host } from "./connection-url.ts";
+import { type ConnectionUrl, type Host, isRemote } from "./connection-url.ts";
 import { readUserBytes } from "../../../runtime/user-file.ts";
 import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
 export type Encryption = "tls" | "plain";
 
 /** In the order in which they are tried. */
-export function encryptionsOf({ sslMode }: ConnectionUrl, host: Host): readonly Encryption[] {
-  if (sslMode === "disable" || host.address.startsWith("/")) return ["plain"];
+export function encryptionsOf({ sslMode, address }: Host): readonly Encryption[] {
+  if (sslMode === "disable" || address.startsWith("/")) return ["plain"];
   if (sslMode === "allow") return ["plain", "tls"];
   return sslMode === "prefer" ? ["tls", "plain"] : ["tls"];
 }
@@ -24,23 +24,16 @@ export async function unverifiedHosts(url: ConnectionUrl): Promise<readonly Host
   for (const host of url.hosts.filter(isRemote)) {
     // With an unreadable file, no TLS connection succeeds.
     const options = await tlsOptions(url, host).catch(() => undefined);
-    if (encryptionsOf(url, host).includes("plain") || options?.rejectUnauthorized === false) unverified.push(host);
+    if (encryptionsOf(host).includes("plain") || options?.rejectUnauthorized === false) unverified.push(host);
   }
   return unverified;
-}
-
-function isRemote({ address }: Host): boolean {
-  if (address.startsWith("/") || address.toLowerCase() === "localhost") return false;
-  const loopback = new BlockList();
-  loopback.addSubnet("127.0.0.0", 8);
-  loopback.addAddress("::1", "ipv6");
-  return !loopback.check(address, isIPv6(address) ? "ipv6" : "ipv4");
 }
 
 class UnreadableFile extends Error {}
 
 /** Reads the files for each connection, so a renewed certificate needs no restart. */
-export async function tlsOptions({ sslMode, parameters }: ConnectionUrl, host: Host): Promise<ConnectionOptions> {
+export async function tlsOptions({ parameters }: ConnectionUrl, host: Host): Promise<ConnectionOptions> {
+  const { sslMode } = host;
   const verifies = sslMode.startsWith("verify-");
   async function read(name: "sslrootcert" | "sslcrl" | "sslcert" | "sslkey", standard: string) {
     const given = parameters[name];
@@ -92,7 +85,10 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
     /^ERR_OSSL|ALERT_\w*(CERTIFICATE|UNKNOWN_CA)|client certificate|certificate authentication/u,
     "set sslcert=FILE and sslkey=FILE in the URL to a client certificate that the server accepts, in PEM format",
   ],
-  [/does not support SSL/u, "switch TLS on in PostgreSQL, or use sslmode=prefer"],
+  [
+    /does not support SSL/u,
+    "switch TLS on in PostgreSQL, or set sslmode=disable in the URL if you trust the network between them",
+  ],
 ];
 
 /** Undefined if TLS is not the reason for a failed connection. */

@@ -72,7 +72,9 @@ function pathRisk(change: NetworkChange, session: KnownSession): SessionRisk {
   const source = sourceOf(before, session);
   const family = addressFamily(source ?? session.address ?? "");
   const origins = permittedSources(before);
-  const threatsTo = (port: Block): Threats => endThreats(change, { port, family, source, origins });
+  // A session on the worker's own host needs no route.
+  const guardsSessions = session.lacksTimer === true && !isLoopbackAddress(session.address);
+  const threatsTo = (port: Block): Threats => endThreats(change, { port, family, source, origins, guardsSessions });
   const ends = endsOf(before, session);
   if (ends.length === 0) return riskOf(UNKNOWN_END, guessedThreats(change, session, threatsTo));
 

@@ -25,6 +25,8 @@ export interface SessionEnd {
   readonly source: string | undefined;
   /** The prefixes in which an unknown source probably lies. */
   readonly origins: readonly string[];
+  /** Any routing session may supply the route back, and counts as likely. */
+  readonly guardsSessions?: boolean;
 }
 
 export function routeThreats(change: NetworkChange, end: SessionEnd): Threats {
@@ -139,13 +141,18 @@ function protocolThreats(change: NetworkChange, end: SessionEnd, ports: readonly
   const advertising = change.before
     .all("adjacency")
     .filter((match) => end.port.all("address").some(({ groups }) => contains(match, groups["address"])));
+  const adjacencies = change.harmful((side) => matchedLines(side.all("adjacency")));
+  const sessions = end.guardsSessions
+    ? [...adjacencies, ...change.lost(matchedLines(change.before.all("peering")))]
+    : [];
   return {
     likely: [
+      ...sessions,
       ...change.harmful((side) => linesInVrf([...side.all("routing"), ...side.all("forwarding")], vrf)),
       ...change.lost(matchedLines(advertising)),
       ...ifAllAreCut(cuts),
     ],
-    possible: [...change.harmful((side) => matchedLines(side.all("adjacency"))), ...cuts.flat()],
+    possible: [...adjacencies, ...cuts.flat()],
   };
 }
 

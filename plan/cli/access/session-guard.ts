@@ -1,5 +1,7 @@
 /** Finds the operations and gaps of a change that may cut Tenure's own session. */
 import { lineAt, stateOf } from "../../../codec/cli/predict/state.ts";
+import type { CodedEffect } from "../../documents/plan-document.ts";
+import { coded } from "../../../model/coded-text.ts";
 import { type InstancePath, formatInstancePath } from "../../../model/path.ts";
 import { PathIndex } from "../../../model/paths/path-index.ts";
 import type { DataTree } from "../../../model/tree.ts";
@@ -28,6 +30,8 @@ export interface SessionRisk {
   readonly changed: readonly InstancePath[];
   /** Set if a changed line may cut it. */
   readonly message?: string;
+  /** The first changed line that may end it before the change is complete. */
+  readonly cut?: InstancePath;
 }
 
 export const NO_RISK: SessionRisk = { carriers: [], changed: [] };
@@ -79,6 +83,13 @@ export function joinedRisks(...risks: readonly SessionRisk[]): SessionRisk {
   };
 }
 
+/** Its only value is the cut: the route depends on the worker, and the classes of the operations show the lines at risk. */
+export function sessionEffects({ message, cut }: SessionRisk): readonly CodedEffect[] {
+  if (message === undefined) return [];
+  const values = cut === undefined ? [] : [formatInstancePath(cut)];
+  return [{ kind: "session", ...coded("session-at-risk", values, message), operations: [] }];
+}
+
 export function withSessionImpact(operations: readonly Operation[], { changed }: SessionRisk): readonly Operation[] {
   if (changed.length === 0) return operations;
   const index = indexOf(changed);
@@ -104,7 +115,8 @@ export function withCutNamed(risk: SessionRisk, cuts: readonly Gap[]): SessionRi
   const index = indexOf(risk.changed);
   const cut = cuts.find(({ cause }) => index.overlaps(cause));
   if (cut === undefined || risk.message === undefined) return risk;
-  return { ...risk, message: `${risk.message}. The session may end before the change is complete: ${cut.message}` };
+  const message = `${risk.message}. The session may end before the change is complete: ${cut.message}`;
+  return { ...risk, message, cut: cut.cause };
 }
 
 export function linesOf(tree: DataTree): readonly PlacedLine[] {

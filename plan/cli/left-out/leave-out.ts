@@ -4,6 +4,7 @@ import { type Pattern, needsChild } from "../../../codec/cli/pattern.ts";
 import { decidingRule, lineScope } from "../../../codec/cli/predict/conditions.ts";
 import { lineAt, stateOf, topOf } from "../../../codec/cli/predict/state.ts";
 import { statementsIn } from "../../../codec/cli/statements.ts";
+import { coded } from "../../../model/coded-text.ts";
 import { groupBy } from "../../../model/grouped.ts";
 import { type InstancePath, formatInstancePath, isWithin } from "../../../model/path.ts";
 import { PathIndex } from "../../../model/paths/path-index.ts";
@@ -20,7 +21,7 @@ import {
 import { applyOperations } from "../../compare/apply-operations.ts";
 import { type Comparison, compare } from "../../compare/compare.ts";
 import type { Roles } from "../../device/profile/cli-roles.ts";
-import type { SectionEffect } from "../../documents/plan-document.ts";
+import type { CodedEffect } from "../../documents/plan-document.ts";
 import type { Operation } from "../../operation.ts";
 import { driftFinding } from "../../target.ts";
 import { READ_ONLY, editProblem } from "../edit-problems.ts";
@@ -39,7 +40,7 @@ export interface LeavingOut {
 }
 
 export interface Corrections extends Comparison {
-  readonly skipped?: readonly SectionEffect[];
+  readonly skipped?: readonly CodedEffect[];
 }
 
 export const UNWRITABLE = "unwritable";
@@ -115,7 +116,7 @@ function merged({ kept, pattern: parent, path }: Place, running: Children, goal:
 }
 
 /** One warning for each reason. */
-function effectsOf(leftOut: readonly LeftOut[]): readonly SectionEffect[] {
+function effectsOf(leftOut: readonly LeftOut[]): readonly CodedEffect[] {
   const blocks = new Set(leftOut.map(({ shown }) => formatInstancePath(pathOf(shown))));
   const isImplied = ({ shown, isCause }: LeftOut): boolean =>
     !isCause && isWithin(formatInstancePath(pathOf(shown).slice(0, -1)), blocks);
@@ -123,6 +124,6 @@ function effectsOf(leftOut: readonly LeftOut[]): readonly SectionEffect[] {
   return groupBy(listed, ({ reason }) => reason).map((same) => {
     const lines = [...new Set(same.map(({ shown }) => quotedLine(shown)))];
     const message = `${lines.join("; ")} ${lines.length === 1 ? "is" : "are"} not corrected: ${same[0].reason}`;
-    return { kind: UNWRITABLE, message, operations: [] };
+    return { kind: UNWRITABLE, ...coded("not-corrected", [lines], message), operations: [] };
   });
 }

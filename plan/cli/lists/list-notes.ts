@@ -6,6 +6,7 @@ import { type CliState, stateOf } from "../../../codec/cli/predict/state.ts";
 import type { Chain } from "../../../codec/cli/predict/store.ts";
 import { singleSpaced } from "../../../codec/cli/single-spaced.ts";
 import { maskedText } from "../../../codec/cli/statements.ts";
+import { type CodedText, coded } from "../../../model/coded-text.ts";
 import { groupBy } from "../../../model/grouped.ts";
 import type { LineEdit } from "../line-edits.ts";
 import type { Task } from "../order/script.ts";
@@ -14,8 +15,8 @@ import { covers, packetsOf } from "./packets.ts";
 import { isListEntry } from "./write-list.ts";
 
 interface ListNotes {
-  readonly places: readonly string[];
-  readonly warnings: readonly string[];
+  readonly places: readonly CodedText[];
+  readonly warnings: readonly CodedText[];
 }
 
 const MOST_NOTES = 10;
@@ -45,32 +46,49 @@ function notesOf(before: CliState, after: CliState, list: Chain): ListNotes {
     isNew: oldRules.get(seq) !== rule,
   }));
   const added = rows.filter(({ isNew }) => isNew);
-  const places = added.map(
-    ({ name, at }) => `${name} is between ${rows[at - 1]?.name ?? "the start"} and ${rows[at + 1]?.name ?? "the end"}`,
-  );
+  const places = added.map(({ name, at }) => {
+    const [above, below] = [rows[at - 1]?.name, rows[at + 1]?.name];
+    return coded(
+      "entry-position",
+      [name, above, below],
+      `${name} is between ${above ?? "the start"} and ${below ?? "the end"}`,
+    );
+  });
   const shadowed = rows.flatMap(({ name, at, packets, isNew }) => {
     const first = (isNew ? rows : added).find((other) => other.at >= at || covers(other.packets, packets));
-    return first === undefined || first.at >= at ? [] : `${name} can never match, because ${first.name} is above it`;
+    if (first === undefined || first.at >= at) return [];
+    return coded("shadowed-entry", [name, first.name], `${name} can never match, because ${first.name} is above it`);
   });
   const spell = speller(before, list, numbering);
   const misspelt = added.flatMap(({ name, rule }) => {
     const stored = spell(rule) ?? rule;
-    return stored === rule ? [] : `${name} fails verification if the device prints it as ${JSON.stringify(stored)}`;
+    const message = `${name} fails verification if the device prints it as ${JSON.stringify(stored)}`;
+    return stored === rule ? [] : coded("respelled-entry", [name, stored], message);
   });
   const unordered = readEntries(numbering, textsIn(after))
     .entries.filter(
       ({ seq, rule, remarks }) => numbering.shows === "all" && remarks.length > 1 && oldRules.get(seq) !== rule,
     )
-    .map(({ seq }) => `the remarks of entry ${String(seq)} are stored without their order; check them in the commands`);
+    .map(({ seq }) =>
+      coded(
+        "unordered-remarks",
+        [seq],
+        `the remarks of entry ${String(seq)} are stored without their order; check them in the commands`,
+      ),
+    );
   const isEmptied = goal.length === 0 && old.length > 0 && hasLine(after, list);
-  const emptied = isEmptied ? ["no entry is left, so it no longer filters anything"] : [];
+  const emptied = isEmptied ? [coded("emptied-list", [], "no entry is left, so it no longer filters anything")] : [];
   return {
     places: limited(list, old.length === 0 ? [] : places),
     warnings: limited(list, [...emptied, ...shadowed, ...misspelt, ...unordered]),
   };
 }
 
-function limited(list: Chain, notes: readonly string[]): readonly string[] {
-  const rest = notes.length > MOST_NOTES ? [`and ${String(notes.length - MOST_NOTES)} more such entries`] : [];
-  return [...notes.slice(0, MOST_NOTES), ...rest].map((note) => `${maskedText(list)}: ${note}`);
+function limited(list: Chain, notes: readonly CodedText[]): readonly CodedText[] {
+  const name = maskedText(list);
+  const more = notes.length - MOST_NOTES;
+  const rest = more > 0 ? [coded("more-entries", [more], `and ${String(more)} more such entries`)] : [];
+  return [...notes.slice(0, MOST_NOTES), ...rest].map(({ code, values, message }) =>
+    coded(code, [name, ...values], `${name}: ${message}`),
+  );
 }

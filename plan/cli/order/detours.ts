@@ -5,6 +5,7 @@
 import { isBlock } from "../../../codec/cli/pattern.ts";
 import { filled } from "../../../codec/cli/patterns/template.ts";
 import { hasSecret } from "../../../codec/cli/statements.ts";
+import { type CodedText, coded } from "../../../model/coded-text.ts";
 import { sortNaturally } from "../../../model/natural-order.ts";
 import type { LineEdit } from "../line-edits.ts";
 import { lineText } from "../placed-lines.ts";
@@ -87,12 +88,18 @@ export function rebindBehindGuard(script: Script, edit: LineEdit): boolean {
 }
 
 /** Explains the filters that the commands create and the goal lacks. */
-export function detourNotes(script: Script): readonly string[] {
+export function detourNotes(script: Script): readonly CodedText[] {
   const added = script.commands.flatMap(({ changes }) => changes.filter(({ action }) => action === "set"));
   const filters = new Set(script.reader.readAll(added).flatMap((line) => ownFilterId(line) ?? []));
   return [...filters]
     .filter((id) => !script.judge.goal.filters.has(id) && !script.judge.old.filters.has(id))
-    .map((id) => `The temporary ${id} keeps the old policy in force, as a direct edit could leak or drop routes`);
+    .map((id) =>
+      coded(
+        "temporary-filter",
+        [id],
+        `The temporary ${id} keeps the old policy in force, as a direct edit could leak or drop routes`,
+      ),
+    );
 }
 
 function copyOfEntry({ state }: Script, lines: readonly PolicyLine[], name: string): readonly Step[] {

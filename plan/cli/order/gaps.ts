@@ -6,6 +6,7 @@ import type { Channel } from "../policy/channels.ts";
 import type { Command } from "./session.ts";
 
 export interface Gap {
+  readonly code: string;
   readonly message: string;
   /** The lines that are missing for a time. For a gap in a policy, the line that creates the peer or uses the filter. */
   readonly paths: readonly InstancePath[];
@@ -22,17 +23,23 @@ const NAMED_LINES = 3;
 export function missingLinesGap({ shown, path, mayKeep }: Command, lines: readonly PlacedLine[]): Gap {
   const verb = mayKeep === true ? "may remove" : "removes";
   const message = `${JSON.stringify(shown)} ${verb} ${linesText(lines)} until ${lines.length === 1 ? "it is" : "they are"} written again`;
-  return { message, paths: lines.map(pathOf), cause: path, subject: formatInstancePath(path) };
+  return { code: "missing-lines", message, paths: lines.map(pathOf), cause: path, subject: formatInstancePath(path) };
 }
 
 export function pathGap({ shown, path }: Command, { name, lines }: KeptPath): Gap {
   const message = `${JSON.stringify(shown)} interrupts ${name}`;
-  return { message, paths: lines.map(pathOf), cause: path, subject: name };
+  return { code: "interrupted-path", message, paths: lines.map(pathOf), cause: path, subject: name };
 }
 
 export function replacementGap(line: PlacedLine, blockers: readonly PlacedLine[]): Gap {
   const message = `${linesText(blockers)} must be removed before ${quotedLine(line)} is written`;
-  return { message, paths: blockers.map(pathOf), cause: pathOf(line), subject: linesText(blockers) };
+  return {
+    code: "removed-first",
+    message,
+    paths: blockers.map(pathOf),
+    cause: pathOf(line),
+    subject: linesText(blockers),
+  };
 }
 
 export function policyGap({ shown, path }: Command, kind: "leak" | "loss", { name, line }: Channel): Gap {
@@ -41,12 +48,12 @@ export function policyGap({ shown, path }: Command, kind: "leak" | "loss", { nam
       ? "loses routes that both configurations pass"
       : "may pass routes that neither configuration allows";
   const message = `${name} ${harm}, from ${JSON.stringify(shown)} until its change is complete`;
-  return { message, paths: [pathOf(line)], cause: path, subject: `${kind} ${name}` };
+  return { code: `route-${kind}`, message, paths: [pathOf(line)], cause: path, subject: `${kind} ${name}` };
 }
 
 export function shutdownGap({ name, line }: Channel, cause: PlacedLine): Gap {
   const message = `${name} loses routes and its session, because it is shut down while ${quotedLine(cause)} changes`;
-  return { message, paths: [pathOf(line)], cause: pathOf(cause), subject: `loss ${name}` };
+  return { code: "held-peer", message, paths: [pathOf(line)], cause: pathOf(cause), subject: `loss ${name}` };
 }
 
 export function forbiddenGapProblem(gaps: readonly Gap[]): string | undefined {

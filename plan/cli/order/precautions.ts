@@ -5,6 +5,7 @@ import { needsChild } from "../../../codec/cli/pattern.ts";
 import type { Selector } from "../../../codec/cli/patterns/selector.ts";
 import { exists, select } from "../../../codec/cli/predict/select.ts";
 import { type CliState, configLine, lineAt, stateOf, topOf } from "../../../codec/cli/predict/state.ts";
+import { type CodedText, coded } from "../../../model/coded-text.ts";
 import { getOrCreate, grouped } from "../../../model/grouped.ts";
 import type { InstancePath } from "../../../model/path.ts";
 import { type DataTree, findNode } from "../../../model/tree.ts";
@@ -42,12 +43,17 @@ function forNewLine(task: Task, rules: readonly HiddenStateRule[], edit: LineEdi
 }
 
 /** Each warning appears once, with all its lines. */
-export function hiddenStateWarnings(task: Task, edits: readonly LineEdit[]): readonly string[] {
+export function hiddenStateWarnings(task: Task, edits: readonly LineEdit[]): readonly CodedText[] {
   const found = edits.flatMap((edit) =>
-    rulesFor(task, edit).flatMap(({ warning }) => (warning === undefined ? [] : { edit, warning })),
+    rulesFor(task, edit).flatMap(({ identity, warning }) => (warning === undefined ? [] : { edit, identity, warning })),
   );
   const byWarning = grouped(found, ({ warning }) => warning);
-  return Array.from(byWarning, ([warning, causes]) => `${editsText(causes.map(({ edit }) => edit))}: ${warning}`);
+  return Array.from(byWarning, ([warning, causes]) => {
+    const own = causes.map(({ edit }) => edit);
+    const rules = [...new Set(causes.map(({ identity }) => identity))];
+    const values = [rules, own.map(({ action }) => action), own.map(quotedLine)];
+    return coded("hidden-state", values, `${editsText(own)}: ${warning}`);
+  });
 }
 
 /** A block stands for the lines in it. */
@@ -59,11 +65,15 @@ function editsText(edits: readonly LineEdit[]): string {
     .join(", ");
 }
 
-export function temporaryValueNotes(task: Task, edit: LineEdit): readonly string[] {
+export function temporaryValueNotes(task: Task, edit: LineEdit): readonly CodedText[] {
   if (findNode(task.before, edit.path) !== undefined) return [];
   const commands = rulesFor(task, edit).flatMap(({ first }) => first ?? []);
-  return commands.map(
-    (command) => `Without the temporary ${JSON.stringify(command)}, the device could ignore ${quotedLine(edit)}`,
+  return commands.map((command) =>
+    coded(
+      "temporary-value",
+      [command, quotedLine(edit)],
+      `Without the temporary ${JSON.stringify(command)}, the device could ignore ${quotedLine(edit)}`,
+    ),
   );
 }
 

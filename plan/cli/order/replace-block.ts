@@ -22,5 +22,5 @@ export function removeForFixedLine(script: Script, edit: LineEdit): boolean {
 /** The users count as missing, so that a tracked route which carries the session is guarded. */
 function usersGap(block: PlacedLine, users: readonly PlacedLine[]): Gap {
   const message = `${quotedLine(block)} is missing for ${linesText(users)} until it is written again`;
-  return { message, paths: users.map(pathOf), cause: pathOf(block), subject: message };
+  return { code: "missing-block", message, paths: users.map(pathOf), cause: pathOf(block), subject: message };
 }

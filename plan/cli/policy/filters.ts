@@ -5,6 +5,9 @@ import { EntryTable } from "./entry-table.ts";
 import { LineIndex } from "./line-index.ts";
 import type { FilterName, FilterPart, PolicyLine } from "./policy-lines.ts";
 
+/** One of two results, because the effect of the line is not established. */
+export type Doubtful = (line: PolicyLine, one: Diagram, other: Diagram) => Diagram;
+
 /** What the single lines of a filter mean. `Filters` combines them. */
 export interface LineMeaning {
   /** The routes that the first line of an entry matches. */
@@ -21,6 +24,8 @@ export interface LineMeaning {
   afterLastEntry(line: PolicyLine): Diagram;
   /** The result of a `continue` to an entry that does not exist. `later` is that of the entries with higher numbers. */
   missingTarget(line: PolicyLine, later: Diagram): Diagram;
+  /** The result of a `deny` entry with this `continue`. `later` gives that of the entries from its target on. */
+  continuedDenial(line: PolicyLine, later: (doubtful: Doubtful) => Diagram): Diagram;
   /** The result of a `call` of a map that is not defined. */
   missingCall(map: FilterName, filters: Filters): Diagram;
   /** The result of a filter without entries. */
@@ -33,7 +38,6 @@ interface Filter {
   readonly continues: LineIndex<number, PolicyLine>;
   readonly table: EntryTable;
   diagram: Diagram | undefined;
-  permitsRest: boolean | undefined;
 }
 
 export class Filters {
@@ -66,7 +70,6 @@ export class Filters {
     if (part.seq === undefined) this.#remarks.put(part.filter.id, id, value);
     else filter.entries.put(part.seq, id, value);
     if (part.role === "continue") filter.continues.put(part.seq ?? 0, id, value);
-    filter.permitsRest = undefined;
     this.#invalidate(part);
   }
 
@@ -78,22 +81,6 @@ export class Filters {
   entriesOf(id: string): readonly (readonly PolicyLine[])[] {
     const { entries } = this.#filter(id);
     return [...entries.keys()].sort((a, b) => a - b).map((seq) => entries.at(seq));
-  }
-
-  /** Whether its first entry without a condition permits. */
-  permitsRest(id: string): boolean {
-    const filter = this.#filter(id);
-    filter.permitsRest ??= this.#firstPlainEntryPermits(id);
-    return filter.permitsRest;
-  }
-
-  #firstPlainEntryPermits(id: string): boolean {
-    for (const lines of this.entriesOf(id)) {
-      const head = lines.find(({ part }) => part?.role === "entry");
-      const isPlain = lines.every(({ part }) => part?.role === undefined || ["entry", "set"].includes(part.role));
-      if (head?.part !== undefined && isPlain && this.#meaning.rule(head.part, head) === PASS) return head.part.permits;
-    }
-    return false;
   }
 
   usersOf(id: string): readonly PolicyLine[] {
@@ -141,7 +128,6 @@ export class Filters {
       continues: new LineIndex(),
       table: new EntryTable(this.#diagrams, (seq) => this.#entry(this.#filter(id), seq)),
       diagram: undefined,
-      permitsRest: undefined,
     }));
   }
 
@@ -160,7 +146,7 @@ export class Filters {
     if (head?.part === undefined) return NO_MATCH;
     const clauses = lines.filter(({ part }) => part?.role === "match");
     const matches = clauses.map((line) => this.#meaning.match(line, this));
-    const result = head.part.permits ? this.#permitted(filter, lines) : BLOCK;
+    const result = head.part.permits ? this.#permitted(filter, lines) : this.#denied(filter, lines);
     const conditions = [this.#meaning.rule(head.part, head), ...matches];
     const entry = conditions.reduce((inner, condition) => this.#diagrams.guard(condition, inner), result);
     return clauses.reduce((rest, line) => this.#diagrams.choice(this.#meaning.rejected(line), BLOCK, rest), entry);
@@ -172,6 +158,20 @@ export class Filters {
     const later = inRole("continue").map((line) => this.#continued(filter, line));
     const own = this.#meaning.settings(inRole("set"), this);
     return [...calls, ...later].reduce((earlier, next) => this.#meaning.series(earlier, next), own);
+  }
+
+  /** A route stays denied unless a later entry matches it. It may keep the settings of this entry. */
+  #denied({ table, entries }: Filter, lines: readonly PolicyLine[]): Diagram {
+    const line = lines.find(({ part }) => part?.role === "continue");
+    if (line === undefined) return BLOCK;
+    const target = Number(line.part?.value ?? 0);
+    const sets = lines.filter(({ part }) => part?.role === "set");
+    return this.#meaning.continuedDenial(line, (doubtful) => {
+      const rest = this.#diagrams.first(table.from(Math.max((line.part?.seq ?? 0) + 1, target)), BLOCK);
+      const own = sets.reduce<Diagram>((all, set) => doubtful(set, all, this.#meaning.settings(sets, this)), PASS);
+      const later = this.#meaning.series(own, rest);
+      return target === 0 || entries.has(target) ? later : doubtful(line, later, BLOCK);
+    });
   }
 
   #called(map: FilterName): Diagram {

@@ -2,6 +2,7 @@
 import type { Variables } from "../../../codec/cli/grammar/term.ts";
 import { filled } from "../../../codec/cli/patterns/template.ts";
 import type { RefreshSource } from "../../../codec/cli/policy-source.ts";
+import { type CodedText, coded } from "../../../model/coded-text.ts";
 import { sortNaturally } from "../../../model/natural-order.ts";
 import { namesText } from "../../text/value-text.ts";
 import type { Script } from "../order/script.ts";
@@ -13,7 +14,7 @@ import type { PeerScope } from "./policy-lines.ts";
 export interface Refresh {
   /** They follow the last line of the change. */
   readonly commands: readonly Command[];
-  readonly warnings: readonly string[];
+  readonly warnings: readonly CodedText[];
   readonly channels: readonly ChangedChannel[];
 }
 
@@ -32,7 +33,7 @@ export function refreshAfter(script: Script): Refresh {
   const manual = stale.filter((channel) => commandFor(channel, source) === undefined).map(channelText);
   return {
     commands: Array.from(texts, actionCommand),
-    warnings: manual.length === 0 ? [] : [manualRefreshText(manual)],
+    warnings: manual.length === 0 ? [] : [coded("manual-refresh", [manual], manualRefreshText(manual))],
     channels,
   };
 }

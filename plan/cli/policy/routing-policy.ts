@@ -44,10 +44,13 @@ export class RoutingPolicy {
     return this.#settings.first(keyOf("peer", router, peer))?.line;
   }
 
+  /** The peer exists and has this address family. */
+  isConfigured(scope: PeerScope): boolean {
+    return this.peerLine(scope) !== undefined && this.#isActive(scope);
+  }
+
   isUp(scope: PeerScope): boolean {
-    return (
-      this.peerLine(scope) !== undefined && this.#inherited(scope, ["down"]) === undefined && this.#isActive(scope)
-    );
+    return this.isConfigured(scope) && this.#inherited(scope, ["down"]) === undefined;
   }
 
   gateOf(scope: PeerScope, direction: string): Gate {

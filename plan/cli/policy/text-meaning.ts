@@ -56,6 +56,10 @@ export class TextMeaning implements LineMeaning {
     return later;
   }
 
+  continuedDenial(): Diagram {
+    return BLOCK;
+  }
+
   /** It is skipped. But a kept map still exists without entries, and denies. */
   missingCall({ id }: FilterName): Diagram {
     return this.#keptFilters.has(id) ? BLOCK : PASS;

@@ -145,7 +145,7 @@ export function nextHopOf({ port, gateway }: StaticRoute): string {
 }
 
 /** From the group `address` with `length`, `mask` or `wildcard`. A wildcard with holes gives the prefix around it. */
-export function prefixOf({ groups }: RoleMatch): string | undefined {
+export function prefixOf({ groups }: Pick<RoleMatch, "groups">): string | undefined {
   const { address = "", length, mask, wildcard } = groups;
   if (WORD_TYPES["address"]?.test(address) !== true) return undefined;
   if (mask !== undefined) return `${address}/${String(`${addressBits(mask)}0`.indexOf("0"))}`;
@@ -153,7 +153,7 @@ export function prefixOf({ groups }: RoleMatch): string | undefined {
   return `${address}/${length ?? String(addressBits(address).length)}`;
 }
 
-function routeOf(match: RoleMatch): StaticRoute {
+export function routeOf(match: RoleMatch): StaticRoute {
   const { vrf = DEFAULT_VRF, port, gateway, distance = "1" } = match.groups;
   const prefix = prefixOf(match);
   return {

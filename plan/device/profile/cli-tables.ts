@@ -51,6 +51,7 @@ export const cliPrefixes = z.strictObject({
   route: listingRule.describe("Prints the route {prefix}, which is also given as {address} and {mask}."),
   received: listingRule.describe("Prints the prefixes accepted from {peer}."),
   sent: listingRule.describe("Prints the prefixes advertised to {peer}."),
+  bgp: listingRule.exactOptional().describe("Prints the BGP table of {vrf}. The group best marks a best path."),
   prePolicy: listingRule
     .extend({ count: countRule.describe("Prints their number.") })
     .exactOptional()

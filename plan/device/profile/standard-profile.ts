@@ -2,7 +2,7 @@
 import type { DeviceProfile } from "../device-profile.ts";
 import { noQuirks } from "../device-quirks.ts";
 import type { ErrorRule } from "./error-rules.ts";
-import { MARKED_SECRETS, type SecretRule } from "../secrets/secret-rule.ts";
+import { GUESSED_SECRETS, GUESSED_VALUES, MARKED_SECRETS, type SecretRule } from "../secrets/secret-rule.ts";
 
 /** Devices hash or encrypt these values once, when they are written (RFC 7317, section 5). */
 const PASSWORD_TYPES = [
@@ -32,6 +32,7 @@ const STANDARD_SECRETS: readonly SecretRule[] = [
   ...PASSWORD_TYPES.map((typedef): SecretRule => ({ typedef, returned: "encoded-once" })),
   { extension: "ietf-netconf-acm:default-deny-all", returned: "stable" },
   ...PASSWORD_LEAFS.map((leaf): SecretRule => ({ leaf, returned: "encoded-once" })),
+  GUESSED_SECRETS,
 ];
 
 function schemaPath(module: string, names: string): string {
@@ -51,7 +52,7 @@ const GENERIC_CLI: Partial<DeviceProfile> = {
   managementPaths: [],
   routingInstances: [],
   userLeafs: [],
-  quirks: { ...noQuirks, secrets: [{ extension: "tenure-cli:secret", returned: "stable" }] },
+  quirks: { ...noQuirks, secrets: [{ extension: "tenure-cli:secret", returned: "stable" }, GUESSED_VALUES] },
   dialect: {
     ordered: true,
     broadSecrets: true,

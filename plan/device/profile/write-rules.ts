@@ -45,7 +45,7 @@ export const writeRules = z.object({
   startup: z.enum(["none", "copy-after-confirm"]).exactOptional(),
   save: z
     .union([
-      z.enum(["if-advertised", "copy-config", "by-commit", "none"]),
+      z.enum(["if-advertised", "copy-config", "by-commit", "none", "not-needed"]),
       z.strictObject({
         rpc: z.string().regex(/^[A-Za-z_][\w.-]*:[A-Za-z_][\w.-]*$/, "expected module:name"),
         namespace: z.string().min(1),

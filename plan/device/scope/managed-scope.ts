@@ -76,6 +76,10 @@ export function deviceReadOptions(profile: DeviceProfile, defaultsMode: Defaults
     nodes: "config",
     defaultsMode,
     encoding: profile,
-    scope: { tolerated, exclusionOf: exclusionsOf(profile), isSecret: (node) => isSecretLeaf(profile, node) },
+    scope: {
+      tolerated,
+      exclusionOf: exclusionsOf(profile),
+      isSecret: (node, text) => isSecretLeaf(profile, node, text),
+    },
   };
 }

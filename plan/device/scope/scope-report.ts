@@ -3,15 +3,14 @@ import type { DataTree } from "../../../model/tree.ts";
 import type { ReadWarning, UnmanagedNode } from "../../../model/unmanaged.ts";
 import { excludedModules } from "./managed-scope.ts";
 import type { DeviceProfile } from "../device-profile.ts";
-import { possibleSecrets } from "../secrets/possible-secrets.ts";
 
 export interface ScopeReport {
   readonly unmanaged: readonly UnmanagedNode[];
   readonly warnings: readonly ReadWarning[];
   /** Modules with configuration nodes outside the model family. A filtered read does not show whether they have data. */
   readonly excludedModules: readonly string[];
-  /** Schema paths of leafs that look like secrets and match no secret rule. */
-  readonly possibleSecrets: readonly string[];
+  /** Only in a report from before 0.31: the schema paths of leafs that it stored in clear text. */
+  readonly possibleSecrets?: readonly string[];
 }
 
 export interface ScopedRead {
@@ -26,12 +25,9 @@ export function scopeReport({ tree, unmanaged = [], warnings = [] }: ScopedRead,
     unmanaged,
     warnings,
     excludedModules: excludedModules(tree.schema, profile),
-    possibleSecrets: possibleSecrets(tree, profile),
   };
 }
 
 export function isEmptyReport(report: ScopeReport): boolean {
-  return [report.unmanaged, report.warnings, report.excludedModules, report.possibleSecrets].every(
-    ({ length }) => length === 0,
-  );
+  return [report.unmanaged, report.warnings, report.excludedModules].every(({ length }) => length === 0);
 }

@@ -8,13 +8,10 @@ const SHOWN_NODES = 20;
 const SHOWN_MODULES = 3;
 
 /** No lines if everything is managed. At most `limit` nodes are listed. */
-export function scopeLines(
-  { unmanaged, warnings, excludedModules, possibleSecrets }: ScopeReport,
-  limit = SHOWN_NODES,
-): string[] {
+export function scopeLines({ unmanaged, warnings, excludedModules }: ScopeReport, limit = SHOWN_NODES): string[] {
   const lines: string[] = [];
   if (unmanaged.length > 0) {
-    lines.push(`${counted(unmanaged.length, "unmanaged node")} (not imported, compared or changed):`);
+    lines.push(`${counted(unmanaged.length, "unmanaged node")} (not imported or changed):`);
     for (const { path, message, reason } of unmanaged.slice(0, limit)) lines.push(`  ${path}: ${message} [${reason}]`);
     if (unmanaged.length > limit) lines.push(`  and ${String(unmanaged.length - limit)} more; --json lists all`);
   }
@@ -24,13 +21,6 @@ export function scopeLines(
     lines.push(`${counted(excludedModules.length, "module")} outside the managed model family: ${names}${more}`);
   }
   lines.push(...warnings.map(warningText));
-  if (possibleSecrets.length > 0) {
-    lines.push(
-      "Warning: these leafs look like secrets, but an import stores them in clear text. To encrypt them, add to the device's profile:",
-      "  secrets:",
-    );
-    for (const path of possibleSecrets) lines.push(`    - { path: "${path}", returned: encoded-once }`);
-  }
   return lines.map((line) => visibleText(line));
 }
 

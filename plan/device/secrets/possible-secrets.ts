@@ -1,11 +1,5 @@
-/** Leafs that look like secrets but match no secret rule, and are therefore stored in clear text. */
+/** What the name or the value of a secret looks like. */
 import type { DataSchemaNode } from "../../../model/schema.ts";
-import { type Children, type DataTree, hasChildren } from "../../../model/tree.ts";
-import type { Value } from "../../../model/value.ts";
-import type { DeviceProfile } from "../device-profile.ts";
-import { hasSecretRule } from "./secret-rule.ts";
-import { mayContain, mayMatch } from "../../../model/packed-entries.ts";
-import { getOrCreate } from "../../../model/grouped.ts";
 
 const SECRET_NAME =
   /(?:passw(?:or)?d|pwd|pass-?phrase|secret|psk|token|key-?string|community-?string|(?:auth(?:entication)?|priv(?:ate|acy)?|shared|secret|encrypt(?:ed|ion)|md5|api)[-_]?key)(?:[-_]?(?:value|text|string|hash(?:ed)?|encrypted|\d+))?$/i;
@@ -14,8 +8,8 @@ const VALUE_NAME = /^(?:value|text|string|key|hash|encrypted|clear(?:-?text)?|as
 const SNMP_COMMUNITY = /snmp.*:community(?:-name|\/[^/]*:name)?$/i;
 /** A password hash, a private key, or a URL with a password. */
 const SECRET_VALUE = /^\$[0-9a-z]{1,6}\$\S{4}|-----BEGIN [A-Z ]*PRIVATE KEY-----|:\/\/[^\s/:@]*:[^\s/@]+@/;
-/** Each such value has one of these. */
-const VALUE_MARKS = ["$", "PRIVATE KEY", "@"];
+/** Matches any JSON that has such a value. */
+export const SECRET_VALUE_MARK = /"\$[0-9a-z]{1,6}\$|PRIVATE KEY|:\/\/[^\s/:@]*:[^\s/@]+@/;
 
 export function hasSecretName({ name, parent, schemaPath }: DataSchemaNode): boolean {
   if (SECRET_NAME.test(name) || SNMP_COMMUNITY.test(schemaPath)) return true;
@@ -31,27 +25,4 @@ export function isSecretName(names: readonly string[]): boolean {
 
 export function hasSecretValue(text: string): boolean {
   return SECRET_VALUE.test(text);
-}
-
-/** Their schema paths, sorted. Recognised by name, or by the form of a value. */
-export function possibleSecrets(tree: DataTree, profile: DeviceProfile): readonly string[] {
-  const suspectNames = new Map<DataSchemaNode, boolean>();
-  const suspect = new Map<DataSchemaNode, boolean>();
-  const check = (schema: DataSchemaNode, value: Value | undefined): void => {
-    if (value?.kind !== "plain" || value.text === "" || (value.type !== "string" && value.type !== "binary")) return;
-    suspect.set(schema, (suspect.get(schema) ?? hasSecretName(schema)) || SECRET_VALUE.test(value.text));
-  };
-  const hasName = mayContain((schema) => getOrCreate(suspectNames, schema, () => hasSecretName(schema)));
-  const visit = (children: Children): void => {
-    for (const node of children.values()) {
-      if (!hasName(node) && !VALUE_MARKS.some((mark) => mayMatch(node, mark))) continue;
-      if (node.kind === "entry") for (const [index, key] of node.schema.keys.entries()) check(key, node.keys[index]);
-      if (hasChildren(node)) visit(node.children);
-      else if (node.kind !== "anydata") check(node.schema, node.value);
-    }
-  };
-  visit(tree.roots);
-  return [...suspect]
-    .flatMap(([node, is]) => (is && !hasSecretRule(profile.quirks.secrets, node) ? [node.schemaPath] : []))
-    .sort();
 }

@@ -3,6 +3,7 @@ import { type PathSegment, formatInstancePath } from "../../../model/path.ts";
 import { parseInstancePath } from "../../../model/paths/parse-path.ts";
 import type { DataSchemaNode, Schema } from "../../../model/schema.ts";
 import { schemaAlong } from "../../schema-along.ts";
+import { SECRET_VALUE_MARK } from "./possible-secrets.ts";
 
 const REDACTED = "(redacted)";
 
@@ -10,7 +11,7 @@ const REDACTED = "(redacted)";
 export function redactRecord<T extends { readonly path: string }>(
   record: T,
   schema: Schema,
-  isSecret: (node: DataSchemaNode) => boolean,
+  isSecret: (node: DataSchemaNode, text?: string) => boolean,
 ): T {
   const parsed = parseInstancePath(schema, record.path);
   if (parsed.kind === "error") return record;
@@ -20,17 +21,20 @@ export function redactRecord<T extends { readonly path: string }>(
       const node = schemas[depth];
       if (node === undefined || segment.kind === "node") return segment;
       if (segment.kind === "leaf-list-entry")
-        return isSecret(node) && !FINGERPRINT.test(segment.value) ? { ...segment, value: REDACTED } : segment;
-      if (node.kind !== "list" || !node.keys.some(isSecret)) return segment;
+        return isSecret(node, segment.value) && !FINGERPRINT.test(segment.value)
+          ? { ...segment, value: REDACTED }
+          : segment;
+      if (node.kind !== "list" || !node.keys.some((key, at) => isSecret(key, segment.keys[at]?.value))) return segment;
       return { ...segment, keys: segment.keys.map(({ name }) => ({ name, value: REDACTED })) };
     }),
   );
   const last = schemas.at(-1);
-  const hasSecret = last !== undefined && (isSecret(last) || (last.kind === "list" && last.keys.some(isSecret)));
-  if (!hasSecret && path === record.path) return record;
+  const hasSecret =
+    last !== undefined && (isSecret(last) || (last.kind === "list" && last.keys.some((key) => isSecret(key))));
+  if (!hasSecret && path === record.path && !SECRET_VALUE_MARK.test(JSON.stringify(record))) return record;
   const redact = (name: string, value: unknown): unknown => {
     if (name === "order" && hasSecret) return [];
-    if (name === "text" && hasSecret) return REDACTED;
+    if (name === "text" && (hasSecret || (last !== undefined && isSecret(last, String(value))))) return REDACTED;
     // The path itself, or an ancestor that may contain the same key.
     if (
       path !== record.path &&

@@ -9,10 +9,11 @@ import {
   segmentOf,
 } from "../../../model/tree.ts";
 import type { PlainValue, SealedValue } from "../../../model/value.ts";
-import { mayContain } from "../../../model/packed-entries.ts";
+import { mayContain, mayMatch } from "../../../model/packed-entries.ts";
+import { SECRET_VALUE_MARK } from "./possible-secrets.ts";
 
 export interface Sealing {
-  readonly isSecret: (node: DataSchemaNode) => boolean;
+  readonly isSecret: (node: DataSchemaNode, text?: string) => boolean;
   /** The path of a leaf-list entry contains its value, so secrets in one use the path of the list. */
   readonly seal: (value: PlainValue, path: InstancePath) => SealedValue;
 }
@@ -23,10 +24,9 @@ interface Walk extends Sealing {
 
 /** The tree with every clear-text secret encrypted. Subtrees without secrets are shared. */
 export function sealSecrets(tree: DataTree, sealing: Sealing): DataTree {
-  return {
-    schema: tree.schema,
-    roots: sealChildren(tree.roots, [], { ...sealing, hasSecrets: mayContain(sealing.isSecret) }),
-  };
+  const hasSecretLeafs = mayContain((node) => sealing.isSecret(node));
+  const hasSecrets = (node: DataNode): boolean => hasSecretLeafs(node) || mayMatch(node, SECRET_VALUE_MARK);
+  return { schema: tree.schema, roots: sealChildren(tree.roots, [], { ...sealing, hasSecrets }) };
 }
 
 /** `above` is a stack: secrets are rare, so paths are made only for them. */
@@ -48,7 +48,7 @@ function sealNode(node: DataNode, above: DataNode[], sealing: Walk): DataNode {
   }
   if (node.kind !== "leaf" && node.kind !== "leaf-list-entry") return node;
   const { schema, value } = node;
-  if (value.kind === "sealed" || !sealing.isSecret(schema)) return node;
+  if (value.kind === "sealed" || !sealing.isSecret(schema, value.text)) return node;
   const path = [...above.map(segmentOf), { kind: "node", module: schema.module, name: schema.name } as const];
   return { ...node, value: sealing.seal(value, path) };
 }

@@ -5,6 +5,7 @@
 import type { DataSchemaNode, LeafListSchema, LeafSchema, TypeSchema } from "../../../model/schema.ts";
 import { matchesWildcard } from "../../../model/wildcard.ts";
 import { getOrCreate } from "../../../model/grouped.ts";
+import { hasSecretName, hasSecretValue } from "./possible-secrets.ts";
 
 /**
  * - `stable`: as it was written. Fingerprints compare.
@@ -23,7 +24,13 @@ export type SecretRule =
   /** All whose type derives from this typedef (`module:name`, with `*` wildcards), also as a union member. */
   | { readonly typedef: string; readonly returned: SecretReturn }
   /** String and binary leafs whose schema path ends in these steps (`[module:]name/..`, with `*` wildcards). */
-  | { readonly leaf: string; readonly returned: SecretReturn };
+  | { readonly leaf: string; readonly returned: SecretReturn }
+  /** Strings that look like a secret. The names and keys of a CLI device are left to its dialect. */
+  | { readonly guess: "name-and-value" | "value"; readonly returned: "stable" };
+
+/** The last rule of every profile. It is a rule, so a plan is applied with the secrets that it was made with. */
+export const GUESSED_SECRETS: SecretRule = { guess: "name-and-value", returned: "stable" };
+export const GUESSED_VALUES: SecretRule = { guess: "value", returned: "stable" };
 
 /** Leafs that a module marks by our own extension statement. */
 export const MARKED_SECRETS: SecretRule = { extension: "tenure-extensions:tenure-secret", returned: "stable" };
@@ -33,32 +40,37 @@ export function secretReturnOf(
   rules: readonly SecretRule[],
   node: DataSchemaNode,
 ): Exclude<SecretReturn, "clear"> | undefined {
-  const returned = firstMatch(rules, node);
+  const returned = firstMatch(rules, node)?.returned;
   return returned === "clear" ? undefined : returned;
 }
 
-/** Whether any rule decides about the node, be it an exception. */
+/** Whether the node is a secret, or else `text` makes this instance of it one, as a URL with a password does. */
+export function holdsSecret(rules: readonly SecretRule[], node: DataSchemaNode, text?: string): boolean {
+  const rule = firstMatch(rules, node);
+  if (rule !== undefined) return rule.returned !== "clear";
+  if (text === undefined || !hasSecretValue(text)) return false;
+  const isKey = node.kind === "leaf" && node.isKey;
+  return rules.some((each) => "guess" in each && (each.guess === "name-and-value" || !isKey));
+}
+
+/** Whether a rule other than the guess decides about the node, be it an exception. */
 export function hasSecretRule(rules: readonly SecretRule[], node: DataSchemaNode): boolean {
-  return firstMatch(rules, node) !== undefined;
+  const rule = firstMatch(rules, node);
+  return rule !== undefined && !("guess" in rule);
 }
 
-/** A service may give a literal for a secret that is only recognised by its type or name. */
-export function acceptsLiteral(rules: readonly SecretRule[], node: DataSchemaNode): boolean {
-  return "type" in node && !rules.some((rule) => ("path" in rule || "extension" in rule) && applies(rule, node));
-}
-
-function firstMatch(rules: readonly SecretRule[], node: DataSchemaNode): SecretReturn | undefined {
+function firstMatch(rules: readonly SecretRule[], node: DataSchemaNode): SecretRule | undefined {
   if (node.kind !== "leaf" && node.kind !== "leaf-list") return undefined;
   if (latest?.rules !== rules) latest = { rules, known: getOrCreate(verdicts, rules, () => new WeakMap()) };
   let verdict = latest.known.get(node);
   if (verdict === undefined) {
-    verdict = rules.find((rule) => applies(rule, node))?.returned ?? "none";
+    verdict = rules.find((rule) => applies(rule, node)) ?? "none";
     latest.known.set(node, verdict);
   }
   return verdict === "none" ? undefined : verdict;
 }
 
-type Verdicts = WeakMap<DataSchemaNode, SecretReturn | "none">;
+type Verdicts = WeakMap<DataSchemaNode, SecretRule | "none">;
 
 /** A configuration has many instances of few schema nodes, and a vendor profile has dozens of rules. */
 const verdicts = new WeakMap<readonly SecretRule[], Verdicts>();
@@ -69,6 +81,7 @@ function applies(rule: SecretRule, node: LeafSchema | LeafListSchema): boolean {
   if ("extension" in rule) return node.extensions.some(({ module, name }) => `${module}:${name}` === rule.extension);
   if ("typedef" in rule)
     return someType(node.type, ({ typedefs }) => typedefs.some((each) => matchesWildcard(rule.typedef, each)));
+  if ("guess" in rule) return rule.guess === "name-and-value" && hasSecretName(node) && isStringOrBinary(node);
   return endsWith(node, rule.leaf) && isStringOrBinary(node);
 }
 

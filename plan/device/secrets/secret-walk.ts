@@ -22,6 +22,7 @@ export function secretsIn(value: unknown, steps: readonly string[], isSecret: Se
   if (typeof value !== "object" || value === null) return [];
   if (Array.isArray(value)) return value.flatMap((each) => secretsIn(each, steps, isSecret));
   const { kind, type, text } = value as Readonly<Record<string, unknown>>;
+  if (kind === "sealed" || (kind === undefined && "hmac" in value && "keyId" in value)) return [];
   if (kind === "plain" && text !== undefined)
     return type === "string" || type === "binary" ? secretsIn(text, steps, isSecret) : [];
   return Object.entries(value).flatMap(([name, each]) => secretsIn(each, [...steps, name], isSecret));

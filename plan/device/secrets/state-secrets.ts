@@ -4,13 +4,14 @@ import { hasSecretName } from "./possible-secrets.ts";
 import { hasSecretRule, isStringOrBinary } from "./secret-rule.ts";
 
 /**
- * Whether a read of operational state must hide the node. Secret rules are written for managed configuration, and no
- * import warns about other nodes, so the copy of a secret and a leaf that is named like one count too.
+ * Whether a read of operational state must hide the node. Secret rules are written for managed configuration,
+ * so the copy of a secret and a leaf that is named like one count too. With `text`, so does a value that looks like one.
  */
-export function isStateSecret(profile: DeviceProfile, node: DataSchemaNode): boolean {
+export function isStateSecret(profile: DeviceProfile, node: DataSchemaNode, text?: string): boolean {
   if (node.kind !== "leaf" && node.kind !== "leaf-list") return false;
   const ruled = [node, configCounterpart(node)].find((each) => each && hasSecretRule(profile.quirks.secrets, each));
-  return ruled === undefined ? isStringOrBinary(node) && hasSecretName(node) : isSecretLeaf(profile, ruled);
+  if (ruled !== undefined) return isSecretLeaf(profile, ruled);
+  return (isStringOrBinary(node) && hasSecretName(node)) || isSecretLeaf(profile, node, text);
 }
 
 /** OpenConfig repeats each leaf of a `config` container in the `state` container beside it. */

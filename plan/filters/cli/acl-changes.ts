@@ -8,9 +8,8 @@ import { type PlacedLine, pathOf, shownLine } from "../../cli/placed-lines.ts";
 import { unknownDifference } from "../difference.ts";
 import type { FilterChange } from "../filter-change.ts";
 import { type EditedList, type ListName, type Place, listChanges, listId } from "../packets/list-changes.ts";
-import { PROTOCOLS, only, ruleForAll } from "../packets/packet-rules.ts";
 import { type Sides, onSides } from "../sides.ts";
-import { AclConfig, type ListUse, listAt } from "./acl-config.ts";
+import { AclConfig, type ListUse, headerOf, listAt } from "./acl-config.ts";
 import { DEFINITION } from "./object-groups.ts";
 import type { Platform } from "./platforms.ts";
 
@@ -23,13 +22,9 @@ export interface CliChange {
   readonly lines: readonly PlacedLine[];
 }
 
-/** A changed line without one of these words cannot attach or detach a list. */
-const MAY_USE_LIST = /access|traffic-filter| acl |^(?:snmp-server|tftp-server) /u;
-
-const EOS_ICMPV6 = {
-  rule: { ...ruleForAll(true), identity: "ICMPv6", services: [{ protocol: only(PROTOCOLS.icmpv6) }] },
-  reason: "the implicit permit of ICMPv6 that some models have",
-};
+/** A changed line without one of these words, in it or in its block's header, cannot attach or detach a list. */
+const MAY_USE_LIST = /access|traffic-filter| acl | (?:source template|profile) |^(?:snmp-server|tftp-server|crypto) /u;
+const PORT = /^(?:interface|template) /u;
 
 export function aclChanges({ platform, root, trees, lines }: CliChange): readonly FilterChange[] {
   const byList = new Map<string, InstancePath[]>();
@@ -40,7 +35,8 @@ export function aclChanges({ platform, root, trees, lines }: CliChange): readonl
     const list = listAt(top);
     if (list !== undefined) appendTo(byList, listId(list), pathOf(line));
     else if (DEFINITION.test(ownText(top))) definitions.push(line);
-    else if (MAY_USE_LIST.test(shownLine(line).replace(/^switchport .*/u, ""))) others.push(line);
+    else if (MAY_USE_LIST.test(`${headerOf(line)} ${shownLine(line).replace(/^switchport .*/u, "")}`))
+      others.push(line);
   }
   if (byList.size + definitions.length + others.length === 0) return [];
   const before = new AclConfig(platform, root, trees.before);
@@ -56,21 +52,23 @@ export function aclChanges({ platform, root, trees, lines }: CliChange): readonl
   const edited = all.flatMap((list): EditedList | [] => {
     const paths = pathsOf(list);
     const exists = { before: before.lists.has(listId(list)), after: after.lists.has(listId(list)) };
-    const otherUses = [...new Set(named.after.get(listId(list))?.map(({ label }) => label))];
-    return paths.length === 0 ? [] : { ...list, exists, paths, otherUses, wasNamed: named.before.has(listId(list)) };
+    const uses = named.after.get(listId(list)) ?? [];
+    const otherUses = [...new Set(uses.map(({ label }) => label))];
+    const isSelector = uses.some(({ role }) => role === "other");
+    const wasNamed = named.before.has(listId(list));
+    return paths.length === 0 ? [] : { ...list, exists, paths, otherUses, wasNamed, isSelector };
   });
   const changes = listChanges({
     edited,
-    places: [...attachedPlaces(platform, configs), ...lostGuards(mentions)],
+    places: [...attachedPlaces(platform, configs), ...lostUses(mentions)],
     rulesOf: (side, list) => configs[side].rulesOf(list),
-    possibleRules: (version) => (platform === "eos" && version === "ipv6" ? EOS_ICMPV6 : undefined),
   });
   return changes.length > 0 ? changes.map(forItsUsers) : unusedDefinitions(definitions);
 }
 
 /** Some users do not simply pass what the list permits. */
 function forItsUsers(change: FilterChange): FilterChange {
-  const { usedBy, verdict, denies, kind } = change;
+  const { usedBy, verdict } = change;
   const has = (pattern: RegExp): boolean => usedBy.some((user) => pattern.test(user));
   const unknown = (reason: string): FilterChange => ({
     ...change,
@@ -78,15 +76,12 @@ function forItsUsers(change: FilterChange): FilterChange {
     mayOpen: change.mayOpen,
   });
   if (verdict === "same") return has(/^crypto /u) ? unknown("the single entries, which IPsec negotiates") : change;
-  if (has(/^line .* out$/u)) return unknown("access-class out, which tests the destination");
-  // Such a user may drop what the list permits, so a narrower list lets more through.
-  const selectsDrops = has(/^(?:vlan access-map|class-map) /u) || (kind !== "access list" && has(/^route-map /u));
-  return denies.length > 0 && selectsDrops ? { ...change, mayOpen: true } : change;
+  return has(/^line .* out$/u) ? unknown("access-class out, which tests the destination") : change;
 }
 
 /** The plan records them, so that its approval does not carry over once a list names one. */
 function unusedDefinitions(lines: readonly PlacedLine[]): readonly FilterChange[] {
-  const headers = new Set(lines.map((line) => ownText(line.above[0] ?? line)));
+  const headers = new Set(lines.map(headerOf));
   return Array.from(headers, (header) => ({
     ...unknownDifference(["its users, among which is no access list"]),
     mayOpen: false,
@@ -111,19 +106,22 @@ function namesEditedDefinition({ before, after }: Sides<AclConfig>, list: ListNa
 function attachedPlaces(platform: Platform, configs: Sides<AclConfig>): readonly Place[] {
   const old = new Map(configs.before.attachments().map((use) => [use.id, use]));
   const next = new Map(configs.after.attachments().map((use) => [use.id, use]));
-  return [...new Map([...old, ...next])].flatMap(([id, { label, version, line }]): Place | [] => {
+  return [...new Map([...old, ...next])].flatMap(([id, { label, version, line, through }]): Place | [] => {
     const uses = { before: old.get(id), after: next.get(id) };
-    const block = line.above[0] && ownText(line.above[0]);
+    const outermost = through?.[0] ?? line;
+    const block = outermost.above.length === 0 ? undefined : headerOf(outermost);
     const isBlockGone = uses.after === undefined && block !== undefined && !configs.after.hasBlock(block);
-    if (isBlockGone && label.startsWith("interface ")) return [];
+    if (isBlockGone && PORT.test(label)) return [];
     const lines = [uses.before, uses.after].flatMap((use) => use?.line ?? []);
     const isSame = lines.length === 2 && new Set(lines.map(shownLine)).size === 1;
+    const sources = isSame ? [] : [uses.before, uses.after].flatMap((use) => use?.through ?? []).map(pathOf);
     return {
       label,
       version,
       names: { before: uses.before?.name, after: uses.after?.name },
-      isNew: uses.before === undefined && label.startsWith("interface ") && !configs.before.hasBlock(block ?? ""),
-      paths: isSame ? [] : lines.map(pathOf),
+      isNew: uses.before === undefined && PORT.test(label) && !configs.before.hasBlock(block ?? ""),
+      paths: isSame ? [] : [...lines.map(pathOf), ...sources],
+      partlyExplained: sources,
       doubt: isSame ? undefined : placeDoubt(platform, label, uses, isBlockGone),
     };
   });
@@ -145,11 +143,11 @@ function placeDoubt(
   return coversVrfs(uses.before) === coversVrfs(uses.after) ? undefined : "vrf-also";
 }
 
-/** Such a line may name its list in several ways, and the service may go with it. */
-function lostGuards({ before, after }: Sides<readonly ListUse[]>): readonly Place[] {
+/** What the line did with its list is not modelled. Route maps and routing protocols are compared as routing policy. */
+function lostUses({ before, after }: Sides<readonly ListUse[]>): readonly Place[] {
   const kept = new Set(after.map(({ id }) => id));
   return before
-    .filter(({ id, role }) => role === "guard" && !kept.has(id))
+    .filter(({ id, role, label }) => !kept.has(id) && (role === "guard" || !/^(?:route-map|router) /u.test(label)))
     .map(({ label, version, name, line }) => ({
       label,
       version,

@@ -8,7 +8,7 @@ import { type DataTree, childrenIn } from "../../../model/tree.ts";
 import { type PlacedLine, blocksAround, linesFrom, nestedText, pathOf, shownLine } from "../../cli/placed-lines.ts";
 import type { IpVersion } from "../fields.ts";
 import { type ListName, listId } from "../packets/list-changes.ts";
-import { NEIGHBOR_DISCOVERY, type PacketRule, ruleForAll, unknownRules } from "../packets/packet-rules.ts";
+import { IMPLICIT_PERMITS, type PacketRule, ruleForAll, unknownRules } from "../packets/packet-rules.ts";
 import { readAclEntry } from "./acl-entry.ts";
 import { DEFINITION, ObjectGroups } from "./object-groups.ts";
 import type { Platform } from "./platforms.ts";
@@ -18,6 +18,8 @@ export interface ListUse extends ListName {
   readonly id: string;
   readonly label: string;
   readonly line: PlacedLine;
+  /** The lines by which an interface inherits `line` from a template, its own first. */
+  readonly through?: readonly PlacedLine[];
   /** `filter`: without the line, all packets pass. `guard`: it restricts a service in another way. */
   readonly role: "filter" | "guard" | "other";
 }
@@ -30,7 +32,10 @@ const NO_ENTRY = /^(?:remark\b|!|(?:counters|statistics) per-entry)/u;
 const NUMBERED = /^(?:(?:sequence )?(?<seq>\d+) +)?(?<rule>.*?)(?: sequence (?<last>\d+))?$/su;
 
 const ATTACHMENT =
-  /^(?<place>(?:(?:interface|line|management|system control-plane|control-plane)\b.*) > |ip http )(?:ip |(?<ipv6>ipv6) )?(?:access-group|access-class|traffic-filter) (?:ipv4 |(?<named>ipv6) )?(?<name>\S+)(?<rest>.*)$/u;
+  /^(?<place>(?:(?:interface|template|line|management|system control-plane|control-plane)\b.*) > |ip http )(?:command )?(?:ip |(?<ipv6>ipv6) )?(?:access-group|access-class|traffic-filter) (?:ipv4 |(?<named>ipv6) )?(?<name>\S+)(?<rest>.*)$/u;
+/** IOS calls it a template, and EOS a profile. */
+const TEMPLATE = /^(?:template|interface profile) (?<name>\S+)$/u;
+const TEMPLATE_USE = /^(?:interface|template) [^>]+ > (?:source template|profile) (?<name>\S+)$/u;
 const GUARD =
   /^(?:snmp-server|ntp|ip ssh|ip http|login|netconf|restconf|username|tftp-server) |^router .* > ip(?:v6)? access-group /u;
 /** Any word may be a name, but a number is one only after these. */
@@ -83,13 +88,30 @@ export class AclConfig {
       if (blocks.some(mixesNumbers)) return [...unknownRules(MIXED, lines.join(" ")), ruleForAll(false)];
       const rules = inSequence(lines).flatMap((rule) => this.#read(rule, list.version));
       if (rules.length === 0) return [ruleForAll(true)];
-      const implied = this.#platform === "ios" && list.version === "ipv6" ? [NEIGHBOR_DISCOVERY] : [];
-      return [...rules, ...implied, ruleForAll(false)];
+      const implied = IMPLICIT_PERMITS[this.#platform === "ios" ? "neighborDiscovery" : "icmpv6"];
+      return [...rules, ...(list.version === "ipv6" ? [implied] : []), ruleForAll(false)];
     });
   }
 
+  /** An interface's own list replaces that of its template. */
   attachments(): readonly ListUse[] {
-    return this.#lines().flatMap(([line, text]) => attachmentIn(line, text) ?? []);
+    const own = this.#lines().flatMap(([line, text]) => attachmentIn(line, text) ?? []);
+    const sources = this.#lines().flatMap(([line, text]) => {
+      const template = TEMPLATE_USE.exec(text)?.groups?.["name"];
+      return template === undefined ? [] : { line, template };
+    });
+    const users = Map.groupBy(sources, ({ template }) => template);
+    const all = new Map(own.map((use) => [use.id, use]));
+    // The loop also visits the entries that it adds, because a template may use another.
+    for (const use of all.values()) {
+      const header = headerOf(use.through?.[0] ?? use.line);
+      for (const { line } of users.get(TEMPLATE.exec(header)?.groups?.["name"] ?? "") ?? []) {
+        const label = headerOf(line) + use.label.slice(header.length);
+        const id = `${use.version} ${label}`;
+        if (!all.has(id)) all.set(id, { ...use, id, label, through: [line, ...(use.through ?? [])] });
+      }
+    }
+    return [...all.values()];
   }
 
   /** Every other line that has the name of one of these lists. */
@@ -128,7 +150,12 @@ export class AclConfig {
   }
 }
 
-export function attachmentIn(line: PlacedLine, text: string): ListUse | undefined {
+/** The top-level line that it is or lies in. */
+export function headerOf(line: PlacedLine): string {
+  return ownText(line.above[0] ?? line);
+}
+
+function attachmentIn(line: PlacedLine, text: string): ListUse | undefined {
   const { place, ipv6, named, name, rest = "" } = ATTACHMENT.exec(text)?.groups ?? {};
   if (place === undefined || name === undefined) return undefined;
   const version = (ipv6 ?? named) === undefined ? "ipv4" : "ipv6";

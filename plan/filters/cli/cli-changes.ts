@@ -16,10 +16,14 @@ export function cliFilterChanges(platform: Platform, { root, policy }: Dialect, 
   const change = { platform, root, trees, lines: differingLines(root, trees.before.roots, trees.after.roots) };
   const source = policy ?? (platform === "eos" ? EOS_POLICY : undefined);
   const forPackets = platform === "ios" || platform === "eos" ? aclChanges(change) : [];
-  const { filters = [], routing = [] } = source === undefined ? {} : policyChanges(change, source);
+  const { filters = [], routing = [], newPeers } = source === undefined ? {} : policyChanges(change, source);
   const others = filters.filter(({ kind }) => forPackets.length === 0 || kind !== "access-list");
   const lists = forPackets.map((list) => asRouteFilter(list, filters) ?? list);
-  return { filters: [...lists, ...others, ...(platform === "other" ? [] : strayEntries(change.lines))], routing };
+  return {
+    filters: [...lists, ...others, ...(platform === "other" ? [] : strayEntries(change.lines))],
+    routing,
+    newPeers,
+  };
 }
 
 /** A top-level line that can only be a part of a filter. */

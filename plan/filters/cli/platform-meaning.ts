@@ -1,6 +1,6 @@
 /** The meaning of filter lines on one platform, as far as it is modelled. */
 import { getOrCreate, groupBy } from "../../../model/grouped.ts";
-import type { Filters, LineMeaning } from "../../cli/policy/filters.ts";
+import type { Doubtful, Filters, LineMeaning } from "../../cli/policy/filters.ts";
 import type { FilterName, FilterPart, PolicyLine } from "../../cli/policy/policy-lines.ts";
 import type { AttributeTest, Conditions } from "../conditions.ts";
 import { BLOCK, type Diagram, PASS } from "../diagrams.ts";
@@ -136,6 +136,15 @@ export class PlatformMeaning implements LineMeaning {
     const { conditions, platform } = this.#context;
     if (platform === "frr") return later;
     return conditions.diagrams.choice(conditions.unmodelled(`${text}, which names no entry`), later, PASS);
+  }
+
+  /** FRR ends at a `deny` entry. On EOS the last entry that matches decides. For others that is not established. */
+  continuedDenial(line: PolicyLine, later: (doubtful: Doubtful) => Diagram): Diagram {
+    const { conditions, platform } = this.#context;
+    if (platform === "frr") return BLOCK;
+    const doubtful: Doubtful = ({ text }, one, other) =>
+      conditions.diagrams.choice(conditions.unmodelled(`${text} in a deny entry`), one, other);
+    return platform === "eos" ? later(doubtful) : doubtful(line, later(doubtful), BLOCK);
   }
 
   /** FRR skips it. But unless Tenure now deletes it as a whole, the map may exist without entries, unprinted, and deny. */

@@ -1,44 +1,47 @@
 /** What a change to the lines of a routing policy does: to each edited list or map, and to the peers and lines that use it. */
 import type { PolicySource } from "../../../codec/cli/policy-source.ts";
 import { appendTo, getOrCreate } from "../../../model/grouped.ts";
-import { nestedText, pathOf } from "../../cli/placed-lines.ts";
-import { type Channel, Channels, peerKey } from "../../cli/policy/channels.ts";
+import { type PlacedLine, nestedText, pathOf, shownLine } from "../../cli/placed-lines.ts";
+import { type Channel, Channels } from "../../cli/policy/channels.ts";
 import { type FilterName, type PeerScope, type PolicyLine, PolicyReader } from "../../cli/policy/policy-lines.ts";
 import type { Gate, RoutingPolicy } from "../../cli/policy/routing-policy.ts";
-import type { Diagram } from "../diagrams.ts";
+import { BLOCK, type Diagram } from "../diagrams.ts";
 import { differenceOf, unknownDifference } from "../difference.ts";
-import type { IpVersion } from "../fields.ts";
 import type { Difference, FilterChange, FilterChanges, Session } from "../filter-change.ts";
 import { packetInputs } from "../packets/describe-packets.ts";
+import { forUse } from "../routes/map-uses.ts";
 import { type PolicyUser, compareRoutes, routingChanges, versionOfFamily } from "../routes/routing-changes.ts";
 import { SIDES, type Side, existenceEvent, onSides } from "../sides.ts";
 import type { CliChange } from "./acl-changes.ts";
+import { DEFAULT_SETTING } from "./default-policy.ts";
+import { type ChannelUser, lineUsers, namedFilter } from "./line-users.ts";
+import { isNewPeer, isPlainInternalPeer, peerLines } from "./peer-kinds.ts";
 import { type Edit, PACKET_LINE, PolicySides } from "./policy-sides.ts";
 import { lenientSource } from "./route-lines.ts";
-
-interface ChannelUser extends PolicyUser {
-  readonly edits: readonly Edit[];
-}
 
 /** A peer with such a line has filters that its own lines do not show. */
 const FURTHER_FILTERS = / (?<rest>inherit peer-policy .*|rcf (?:in|out) .*)/u;
 
 const lenientSources = new WeakMap<PolicySource, PolicySource>();
-const furtherFilters = new WeakMap<RoutingPolicy, ReadonlyMap<string, readonly PolicyLine[]>>();
 
 export function policyChanges(change: CliChange, source: PolicySource): FilterChanges {
   const reader = new PolicyReader(getOrCreate(lenientSources, source, () => lenientSource(source)));
-  if (!change.lines.some((line) => reader.read(line) !== undefined)) return { filters: [], routing: [] };
+  const isAboutPolicy = (line: PlacedLine): boolean =>
+    reader.read(line) !== undefined || DEFAULT_SETTING.test(shownLine(line));
+  if (!change.lines.some(isAboutPolicy)) return { filters: [], routing: [] };
   const sides = new PolicySides(change, reader);
   const channels = new Channels(Object.values(sides.policies), source.peers?.families);
   const deciding = new Map<Channel, PolicyLine[]>();
   for (const line of sides.changed) for (const channel of channels.decidedBy(line)) appendTo(deciding, channel, line);
-  const users = channels.all.flatMap((channel) => userOf(sides, channel, deciding.get(channel) ?? []) ?? []);
+  const ofSessions = channels.all.flatMap((channel) => sessionUser(sides, channel, deciding.get(channel) ?? []) ?? []);
+  const lineIds = new Set(SIDES.flatMap((side) => [...sides.policies[side].lines.keys()]));
+  const users = [...ofSessions, ...[...lineIds].flatMap((id) => lineUsers(sides, id))];
   const usersByEdit = new Map<Edit, ChannelUser[]>();
   for (const user of users) for (const edit of user.edits) appendTo(usersByEdit, edit, user);
   return {
     filters: sides.edits.map((edit) => ownChange(sides, edit, usersByEdit.get(edit) ?? [])),
     routing: routingChanges(sides.conditions, users),
+    newPeers: sides.changed.filter(({ scope }) => isNewPeer(sides.policies, scope)).map(({ line }) => pathOf(line)),
   };
 }
 
@@ -49,8 +52,9 @@ function ownChange(sides: PolicySides, { filter, paths }: Edit, users: readonly 
   const usedBy = [...new Set([...policies.after.filters.usersOf(filter.id).map(userText), ...strays])];
   const forPackets = sides.endUsers(filter).some((text) => PACKET_LINE.test(text));
   const hasOtherUses = forPackets || strays.length > 0;
+  const use = strays.length > 0 ? "other" : "passes";
   return {
-    ...(forPackets ? selectorDifference(sides, filter) : routeDifference(sides, filter, users)),
+    ...(forPackets ? selectorDifference(sides, filter) : forUse(routeDifference(sides, filter, users), use)),
     kind: filter.source.kind,
     name: filter.name,
     usedBy,
@@ -81,50 +85,48 @@ function selectorDifference(sides: PolicySides, filter: FilterName): Difference 
   return { ...difference, isSelector: true, mayOpen: difference.verdict !== "same" };
 }
 
-/** Undefined unless its filters may differ. A new or lost session, or a new line, is no effect of a filter. */
-function userOf(sides: PolicySides, channel: Channel, changed: readonly PolicyLine[]): ChannelUser | undefined {
+/** Undefined unless its filters may differ. A session that is lost, shut down or enabled again is no effect of a filter. */
+function sessionUser(sides: PolicySides, channel: Channel, changed: readonly PolicyLine[]): ChannelUser | undefined {
   const { conditions, policies } = sides;
   const { peer, direction } = channel;
-  const gates = onSides((side) => channel.gateIn(policies[side]));
-  const all = SIDES.flatMap((side) => filtersOf(gates[side]));
-  const edits = sides.editsBehind(all);
-  const further = onSides((side) => (peer ? furtherAt(policies[side], peer) : []));
-  const isRebound = gateText(gates.before) !== gateText(gates.after) || further.before.join() !== further.after.join();
-  if (edits.length === 0 && !isRebound) return undefined;
-  const isKept = SIDES.every((side) => (peer ? policies[side].isUp(peer) : Array.isArray(gates[side])));
-  const isDetached = peer === undefined && gates.after === undefined && sides.keepsBlockOf(channel.line);
-  if (!(isKept || isDetached) || (peer === undefined && PACKET_LINE.test(nestedText(channel.line)))) return undefined;
-  const deciding = isRebound ? changed.filter((line) => decidesGate(line, direction)) : [];
+  if (peer === undefined || direction === undefined) return undefined;
+  const isNew = !policies.before.isConfigured(peer);
+  if (!policies.after.isUp(peer) || !(isNew || policies.before.isUp(peer))) return undefined;
+  if (isNew && isPlainInternalPeer(policies, peer, direction)) return undefined;
+  const session = sessionOf(peer, direction);
+  const gates = onSides((side) => policies[side].gateOf(peer, direction));
+  const edits = sides.editsBehind(SIDES.flatMap((side) => filtersOf(gates[side])));
+  const further = onSides((side) => furtherAt(policies[side], peer));
+  const defaults = onSides((side) => sides.defaults[side].of(policies[side], peer, session, further[side].length > 0));
+  const settings = onSides((side) => defaults[side].lines.map(nestedText));
+  const forms = onSides((side) =>
+    JSON.stringify([gateText(gates[side]), further[side], settings[side], defaults[side].result]),
+  );
+  const isRebound = forms.before !== forms.after;
+  if (edits.length === 0 && !isRebound && !isNew) return undefined;
+  const deciding = isRebound ? changed.filter((line) => decidesGate(line, direction)).map(({ line }) => line) : [];
+  const isShared = (line: PlacedLine): boolean => SIDES.every((side) => settings[side].includes(nestedText(line)));
+  const changedSettings = SIDES.flatMap((side) => defaults[side].lines).filter((line) => !isShared(line));
   return {
-    session: peer && direction && sessionOf(peer, direction),
-    label: channel.name,
-    versions: peer ? undefined : versionsAt(sides, channel, all),
-    filters: onSides((side) => filtersOf(gates[side]).map(({ name, source }) => ({ kind: source.kind, name }))),
-    variant: JSON.stringify([gateText(gates.before), gateText(gates.after), further]),
+    session,
+    isNew,
+    filters: onSides((side) => filtersOf(gates[side]).map(namedFilter)),
+    variant: forms.before + forms.after,
     diagramOn: (side) => {
-      const own = policies[side].filters.diagramOfGate(gates[side] ?? "closed");
-      return further[side].reduce((gate, line) => conditions.diagrams.series(gate, conditions.unmodelled(line)), own);
+      const { result, lines } = defaults[side];
+      if (result === "closed") return BLOCK;
+      const doubts = [...further[side], ...(result === "unknown" ? [lines.map(shownLine).join("; ")] : [])];
+      const own = policies[side].filters.diagramOfGate(gates[side]);
+      return doubts.reduce((gate, line) => conditions.diagrams.series(gate, conditions.unmodelled(line)), own);
     },
-    doubt: isDetached ? `the removal of ${channel.name}` : undefined,
-    ownPaths: deciding.map(({ line }) => pathOf(line)),
+    ownPaths: [...deciding, ...changedSettings].map(pathOf),
     filterPaths: () => edits.flatMap(({ paths }) => paths),
     edits,
   };
 }
 
-function versionsAt(sides: PolicySides, { line }: Channel, filters: readonly FilterName[]): readonly IpVersion[] {
-  if (/ipv6|ospf6|ospfv3|ripng/u.test(nestedText(line))) return ["ipv6"];
-  return [...new Set<IpVersion>(["ipv4", ...filters.flatMap((each) => sides.versionsOf(each, ["ipv4"]))])];
-}
-
 function furtherAt(policy: RoutingPolicy, scope: PeerScope): readonly string[] {
-  const byPeer = getOrCreate(furtherFilters, policy, () => {
-    const lines = [...policy.lines.values()].filter(({ text }) => FURTHER_FILTERS.test(text));
-    return Map.groupBy(lines, (line) => peerKey(line.scope));
-  });
-  const names = [scope.peer, policy.groupOf(scope) ?? ""];
-  const lines = names.flatMap((peer) => byPeer.get(peerKey({ ...scope, peer })) ?? []);
-  return lines.map(({ text }) => FURTHER_FILTERS.exec(text)?.groups?.["rest"] ?? text);
+  return peerLines(policy, scope).flatMap(({ text }) => FURTHER_FILTERS.exec(text)?.groups?.["rest"] ?? []);
 }
 
 function filtersOf(gate: Gate | undefined): readonly FilterName[] {

@@ -14,6 +14,7 @@ import { routeConditions } from "../routes/settings.ts";
 import { SIDES, type Side, type Sides, onSides } from "../sides.ts";
 import type { CliChange } from "./acl-changes.ts";
 import { AclConfig } from "./acl-config.ts";
+import { DefaultPolicy } from "./default-policy.ts";
 import { PlatformMeaning, type Purpose } from "./platform-meaning.ts";
 import type { Platform } from "./platforms.ts";
 import { changedPolicyLines, exactLines } from "./route-lines.ts";
@@ -28,7 +29,6 @@ const VERSION_CLAUSES: readonly (readonly [IpVersion, RegExp])[] = [
   ["ipv4", /^(?:match ip address|set ip next-hop) /u],
   ["ipv6", /^(?:match ipv6 address|set ipv6 next-hop) /u],
 ];
-const MISSING_POLICY = /^bgp missing-policy .*action deny/u;
 const DEFINITION = /^(?!no )(?:\S+ ){0,2}(?:route-map|\S+-list) /u;
 const STRAY_USE = /(?<=(?: map|(?<!class|policy|access|crypto|^route)-map|(?<!service|peer)-policy| gateway) )(\S+)/gu;
 /** A map of such a line selects packets, not routes. */
@@ -38,6 +38,7 @@ const ROUTING_LINE = /^(?:(?:ipv6 )?router|vrf|ip vrf) |^ip(?:v6)? (?:protocol|n
 export class PolicySides {
   readonly conditions: Conditions = routeConditions();
   readonly policies: Sides<RoutingPolicy>;
+  readonly defaults: Sides<DefaultPolicy>;
   /** Of both sides. */
   readonly changed: readonly PolicyLine[];
   readonly edits: readonly Edit[];
@@ -56,6 +57,7 @@ export class PolicySides {
     this.#after = trees.after;
     this.#platform = platform;
     const lines = onSides((side) => exactLines(platform, reader.readConfiguration(root, trees[side])));
+    this.defaults = onSides((side) => new DefaultPolicy(change, side));
     const rules = new Map<string, Diagram>();
     this.policies = onSides((side) => {
       let lists: AclConfig | undefined;
@@ -63,7 +65,7 @@ export class PolicySides {
         conditions,
         platform,
         rules,
-        missingPolicy: platform === "eos" ? missingPolicyLine(change, side) : undefined,
+        missingPolicy: this.defaults[side].forUndefinedFilters,
         unreadLines: unreadDefinitions(change, side, reader),
         existedBefore: ({ id }) => this.policies.before.filters.has(id),
         purposeOf: (list) => this.purposeOf(list),
@@ -151,12 +153,6 @@ function strayUses({ root, trees }: CliChange, reader: PolicyReader): ReadonlyMa
     for (const name of names) if (!explained.includes(name)) appendTo(uses, name, nestedText(line));
   }
   return uses;
-}
-
-function missingPolicyLine({ root, trees }: CliChange, side: Side): string | undefined {
-  return allLines(root, trees[side].roots)
-    .map(shownLine)
-    .find((text) => MISSING_POLICY.test(text));
 }
 
 /** Such as `route-map OUT` without an action and a number. The filter would otherwise count as missing. */

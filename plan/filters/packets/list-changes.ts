@@ -26,6 +26,8 @@ export interface EditedList extends ListName {
   readonly otherUses: readonly string[];
   /** Such a line existed before the change too. */
   readonly wasNamed: boolean;
+  /** Such a line may drop, translate or encrypt what the list permits, so a narrower list may let more through. */
+  readonly isSelector: boolean;
 }
 
 export interface Place {
@@ -35,6 +37,8 @@ export interface Place {
   readonly names: Sides<string | undefined>;
   /** The changed nodes that attach or detach its lists. */
   readonly paths: readonly InstancePath[];
+  /** Those of `paths` that change more than its lists. */
+  readonly partlyExplained?: readonly InstancePath[] | undefined;
   /** The interface did not exist, so nothing passed here. */
   readonly isNew?: boolean | undefined;
   /** Why its lists alone do not tell what passes here. */
@@ -46,8 +50,6 @@ export interface AccessLists {
   readonly places: readonly Place[];
   /** Also of a list that does not exist. They end with a rule for all packets. */
   readonly rulesOf: (side: Side, list: ListName) => readonly PacketRule[];
-  /** The rules that only some models add before the last one of a list. */
-  readonly possibleRules?: (version: IpVersion) => { readonly rule: PacketRule; readonly reason: string } | undefined;
 }
 
 interface EditedPlace extends Place {
@@ -102,7 +104,8 @@ function editedChange(
   if (isCovered && event !== undefined) return undefined;
   const isIdle = event === "created" ? kept.length === 0 && !list.wasNamed : event === "deleted" && usedBy.length === 0;
   const difference = compare(version, { before: name, after: name });
-  return { ...difference, kind: kindOf(version), name, usedBy, event, paths, isCovered, isIdle };
+  const mayOpen = difference.mayOpen || (list.isSelector && difference.verdict !== "same");
+  return { ...difference, mayOpen, kind: kindOf(version), name, usedBy, event, paths, isCovered, isIdle };
 }
 
 /** The places have the same pair of lists. */
@@ -116,12 +119,13 @@ function attachedChange(same: readonly [EditedPlace, ...EditedPlace[]], compare:
     event: attachmentEvent(names),
     isIdle: isNew,
     paths: [...same, ...edited].flatMap(({ paths }) => paths),
+    partlyExplained: same.flatMap(({ partlyExplained = [] }) => partlyExplained),
   };
 }
 
 function compareLists(
   conditions: Conditions,
-  { rulesOf, possibleRules }: AccessLists,
+  { rulesOf }: AccessLists,
   version: IpVersion,
   names: Sides<string | undefined>,
 ): Difference {
@@ -130,20 +134,7 @@ function compareLists(
     return name === undefined ? [ruleForAll(true)] : rulesOf(side, { version, name });
   };
   const { before: old, after: next } = onSides(rulesOn);
-  const usual = compareRules(conditions, version, old, next);
-  const possible = possibleRules?.(version);
-  if (possible === undefined || usual.verdict === "unknown") return usual;
-  const withRule = (rules: readonly PacketRule[]): readonly PacketRule[] => rules.toSpliced(-1, 0, possible.rule);
-  const other = compareRules(conditions, version, withRule(old), withRule(next));
-  const saysMore = (other.mayOpen && !usual.mayOpen) || (other.denies.length > 0 && usual.denies.length === 0);
-  if (!saysMore && other.verdict !== "unknown") return usual;
-  return {
-    ...usual,
-    verdict: "unknown",
-    unknown: [possible.reason],
-    mayOpen: usual.mayOpen || other.mayOpen,
-    fateOf: (sample) => (usual.fateOf(sample) === other.fateOf(sample) ? usual.fateOf(sample) : "unknown"),
-  };
+  return compareRules(conditions, version, old, next);
 }
 
 function kindOf(version: IpVersion): string {

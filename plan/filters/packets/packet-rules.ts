@@ -51,11 +51,25 @@ export function ruleForAll(permits: boolean): PacketRule {
   return { identity: permits ? "permit" : "deny", permits, services: [{}], sources: [""], destinations: [""] };
 }
 
-/** IOS has this rule before the implicit deny of an IPv6 list. */
 export const NEIGHBOR_DISCOVERY: PacketRule = {
   ...ruleForAll(true),
   identity: "neighbor discovery",
   services: [{ protocol: only(PROTOCOLS.icmpv6), icmpType: [{ from: 135, to: 136 }] }],
+};
+
+/** Before the implicit deny of an IPv6 list. Catalyst switches have the first, but IOS-XE routers such as the ASR 1000 do not. */
+export const IMPLICIT_PERMITS: Readonly<Record<"neighborDiscovery" | "icmpv6", PacketRule>> = {
+  neighborDiscovery: {
+    ...NEIGHBOR_DISCOVERY,
+    identity: "implicit neighbor discovery",
+    unmodelled: "the implicit permit of neighbor discovery that some models have",
+  },
+  icmpv6: {
+    ...ruleForAll(true),
+    identity: "implicit ICMPv6",
+    services: [{ protocol: only(PROTOCOLS.icmpv6) }],
+    unmodelled: "the implicit permit of ICMPv6 that some models have",
+  },
 };
 
 /** It may permit or deny any packet. */

@@ -3,12 +3,13 @@ import { groupBy } from "../../../model/grouped.ts";
 import { sortNaturally } from "../../../model/natural-order.ts";
 import type { InstancePath } from "../../../model/path.ts";
 import type { Conditions } from "../conditions.ts";
-import type { Diagram } from "../diagrams.ts";
+import { BLOCK, type Diagram, PASS } from "../diagrams.ts";
 import { differenceOf, unknownDifference } from "../difference.ts";
 import type { IpVersion } from "../fields.ts";
 import type { Difference, RoutingChange, Session } from "../filter-change.ts";
 import { type Side, type Sides, attachmentEvent, onSides } from "../sides.ts";
 import { otherRouteInputs, routeInputs } from "./describe-routes.ts";
+import { type MapUse, forUse } from "./map-uses.ts";
 
 export interface NamedFilter {
   readonly kind: string;
@@ -25,17 +26,23 @@ export interface PolicyUser {
   /** Users with the same filters and the same `variant` have the same diagrams. */
   readonly variant: string;
   readonly diagramOn: (side: Side) => Diagram;
+  /** The session did not exist. Its filters and diagram before the change do not count. */
+  readonly isNew?: boolean | undefined;
+  /** Of a line. A session passes what its filters permit. */
+  readonly use?: MapUse | undefined;
   /** Why its diagrams do not tell what happens. */
   readonly doubt?: string | undefined;
   /** The changed nodes of the user itself, and those of its filters. */
   readonly ownPaths: readonly InstancePath[];
+  /** Those of `ownPaths` that change more than its filters. */
+  readonly partlyExplained?: readonly InstancePath[] | undefined;
   readonly filterPaths: () => readonly InstancePath[];
 }
 
 const PREFIX_FAMILY = /^(?:ip|vpn|vpn-ip)(?<version>v[46])(?: (?:multicast|labeled-unicast|vpn))?$/u;
 
 export function routingChanges(conditions: Conditions, users: readonly PolicyUser[]): readonly RoutingChange[] {
-  const same = groupBy(users, ({ session, versions, filters, variant, doubt }) =>
+  const same = groupBy(users, ({ session, versions, filters, variant, doubt, use, isNew }) =>
     JSON.stringify([
       session?.family,
       session?.direction,
@@ -44,21 +51,37 @@ export function routingChanges(conditions: Conditions, users: readonly PolicyUse
       namesOf(filters.after),
       variant,
       doubt,
+      use,
+      isNew,
     ]),
   );
-  return same.map((group) => {
+  const changes = same.map((group) => {
     const [first] = group;
-    const { before, after } = first.filters;
+    const { filters, isNew = false, use = "passes" } = first;
+    const { before, after } = filters;
     const labels = group.map(({ session, label }) => (session === undefined ? (label ?? "") : sessionText(session)));
     return {
-      ...userDifference(conditions, first),
+      ...(isNew ? newDifference(conditions, first) : forUse(userDifference(conditions, first), use)),
       ...subjectOf(after.length > 0 ? after : before),
       usedBy: sortNaturally([...new Set(labels)], String),
-      event: attachmentEvent({ before: namesOf(before), after: namesOf(after) }),
+      event: isNew ? "new session" : attachmentEvent({ before: namesOf(before), after: namesOf(after) }),
+      isNew,
       paths: [...group.flatMap(({ ownPaths }) => ownPaths), ...first.filterPaths()],
+      partlyExplained: group.flatMap(({ partlyExplained = [] }) => partlyExplained),
       sessions: group.flatMap(({ session }) => session ?? []),
     };
   });
+  return changes.filter(({ isNew, verdict }) => !isNew || verdict !== "same");
+}
+
+/** The routes that a new session passes, and the attributes that it gives them. */
+function newDifference(conditions: Conditions, user: PolicyUser): Difference {
+  const from = (before: () => Diagram): Difference =>
+    userDifference(conditions, { ...user, diagramOn: (side) => (side === "after" ? user.diagramOn(side) : before()) });
+  const passed = from(() => BLOCK);
+  if (passed.verdict === "same") return passed;
+  const { modifies } = from(() => conditions.diagrams.choice(user.diagramOn("after"), PASS, BLOCK));
+  return { ...passed, modifies };
 }
 
 export function compareRoutes(

@@ -134,7 +134,8 @@ async function abandon({ profile, mechanism }: Session, error: ProviderError, ph
 
 function savingOf({ shell, profile, mechanism }: Session): Saving {
   const rule = profile.shell?.save;
-  if (rule === undefined || profile.save === "none") return { method: "none" };
+  if (profile.save === "by-commit") return { method: "by-commit" };
+  if (rule === undefined || profile.save === "none" || profile.save === "not-needed") return { method: "none" };
   return {
     method: "copy-config",
     async save() {

@@ -33,5 +33,6 @@ export const ietf: ModelFamily = {
   partLists: {
     Interface: /^\/(?:routing\/control-plane-protocols\/.+\/interfaces|acls\/attachment-points)\/interface$/u,
   },
+  addressPaths: ["interfaces/interface/ipv[46]/address"],
   configSchema,
 };

@@ -70,5 +70,10 @@ export const iosxe: ModelFamily = {
     Interface: /^\/native\/router\/.+\/passive-interface(?:\/interface)?$/u,
     VRF: /^\/native\/(?:(?:ip|ipv6)\/route|router\/bgp\/address-family\/with-vrf\/ipv[46])\/vrf$/u,
   },
+  addressPaths: ["native/interface/.+", "native/interface/Port-channel-subinterface/.+"].flatMap((port) => [
+    `${port}/ip/address/primary/address`,
+    `${port}/ip/address/secondary`,
+    `${port}/ipv6/address/prefix-list`,
+  ]),
   configSchema,
 };

@@ -236,7 +236,7 @@ function readPeer(root: ConfigNode, neighbor: Neighbor, others: readonly ConfigN
     filters: versions.flatMap((version) => filtersOf(neighbor, version)),
     session: {
       localAs: spec.localAs ?? asPlain(bgp.key),
-      otherFamilies: active.flatMap(({ name, chain }) => filtersIn(bgp, chain, name)),
+      otherFamilies: active.flatMap(({ name, chain }) => filtersIn(neighbor, chain, name)),
       ...(neighbor.isDynamic && { possibleFamilies: possibleFamilies(neighbor, others) }),
     },
     ...(spec.password === undefined && sessions.every(hasPassword) && { inherited: { password: EXISTING_SECRET } }),
@@ -256,7 +256,7 @@ function possibleFamilies(neighbor: Neighbor, others: readonly ConfigNode[]): Ro
   ];
   return chains
     .filter(({ chain }) => hasEntry(neighbor, chain) && !isActivated(chain))
-    .flatMap(({ name, chain }) => filtersIn(neighbor.bgp, chain, name));
+    .flatMap(({ name, chain }) => filtersIn(neighbor, chain, name));
 }
 
 /** A policy template may inherit from others, which are not read. */
@@ -289,10 +289,10 @@ function unreadOf(
 }
 
 export function filtersOf<Family extends AddressFamily>(neighbor: Neighbor, family: Family): RouteFilter<Family>[] {
-  return filtersIn(neighbor.bgp, familyChain(neighbor, family), family);
+  return filtersIn(neighbor, familyChain(neighbor, family), family);
 }
 
-function filtersIn<Family extends string>(bgp: ConfigNode, chain: Chain, family: Family): RouteFilter<Family>[] {
+function filtersIn<Family extends string>(neighbor: Neighbor, chain: Chain, family: Family): RouteFilter<Family>[] {
   return DIRECTIONS.map((direction) => {
     const policy = firstIn(chain, (node) => routeMapOf(node, direction));
     if (policy !== undefined) return { family, direction, policies: [policy], otherwise: "reject" };
@@ -303,7 +303,19 @@ function filtersIn<Family extends string>(bgp: ConfigNode, chain: Chain, family:
         node.entries(list).some((each) => each.keys.includes(INOUT[direction]) || each.exists(INOUT[direction])),
       ),
     );
-    const isUnknown = hasOtherFilter || bgp.exists("bgp/safe-ebgp-policy");
-    return { family, direction, policies: [], otherwise: isUnknown ? "unknown" : "accept" };
+    return { family, direction, policies: [], otherwise: hasOtherFilter ? "unknown" : withoutPolicy(neighbor) };
   });
+}
+
+/** RFC 8212, which IOS-XE follows only on request. */
+function withoutPolicy(neighbor: Neighbor): RouteFilter["otherwise"] {
+  const { bgp } = neighbor;
+  if (!bgp.exists("bgp/safe-ebgp-policy")) return "accept";
+  const sessions = sessionEntries(neighbor).map((entry) => sessionChain(neighbor, entry));
+  const asAt = (path: string): number | undefined =>
+    common(sessions.map((chain) => firstIn(chain, (node) => asPlain(node.value(path)))));
+  const peerAs = asAt("remote-as");
+  if (peerAs === undefined) return "unknown";
+  if (peerAs === (asAt("local-as/as-no") ?? asPlain(bgp.key))) return "accept";
+  return bgp.exists("bgp/confederation") ? "unknown" : "reject";
 }

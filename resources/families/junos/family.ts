@@ -91,6 +91,7 @@ export const junos: ModelFamily = {
   },
   refuseCommitFailures,
   requiredNodes: /\]\/vlan-tagging$/u,
+  addressPaths: ["configuration/interfaces/interface/unit/family/inet6?/address"],
   configSchema,
 };
 

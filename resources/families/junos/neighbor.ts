@@ -145,8 +145,17 @@ function otherFamiliesOf(levels: Levels): string[] {
 
 /** RFC 8212, which Junos follows only on request. */
 export function rejectsWithoutPolicy(levels: Levels, direction: Direction): boolean {
-  const setting = valueOf(levels, `defaults/ebgp/no-policy/${direction === "import" ? "receive" : "advertise"}`);
-  return !isInternal(levels) && setting?.startsWith("reject") === true;
+  return noPolicySetting(levels, direction)?.startsWith("reject") === true && !isInternal(levels);
+}
+
+function noPolicySetting(levels: Levels, direction: Direction): string | undefined {
+  return valueOf(levels, `defaults/ebgp/no-policy/${direction === "import" ? "receive" : "advertise"}`);
+}
+
+/** Only `reject-always` is known to apply beyond IPv4 and IPv6 unicast. */
+function inOtherFamily(levels: Levels, family: string, filter: Omit<RouteFilter, "family">): RouteFilter<string> {
+  const isUnsure = filter.otherwise === "reject" && noPolicySetting(levels, filter.direction) === "reject";
+  return { family, ...filter, ...(isUnsure && { otherwise: "unknown" }) };
 }
 
 function filterOf(levels: Levels, vrf: string | undefined, direction: Direction): Omit<RouteFilter, "family"> {
@@ -207,7 +216,9 @@ function readPeer({ root, vrf, asn, foreign }: Process, levels: Levels, peerAs?:
     filters: families.flatMap((family) => [imported, exported].map((each) => ({ family, ...each }))),
     session: {
       localAs: asPlain(localAs),
-      otherFamilies: otherFamilies.flatMap((family) => [imported, exported].map((each) => ({ family, ...each }))),
+      otherFamilies: otherFamilies.flatMap((family) =>
+        [imported, exported].map((each) => inOtherFamily(levels, family, each)),
+      ),
       foreignProtocols: getOrCreate(foreign, JSON.stringify(chain), () => foreignIn(root, vrf, chain)),
     },
   };

@@ -64,5 +64,9 @@ export const openconfig: ModelFamily = {
     Interface:
       /^\/(?:network-instances\/network-instance\/(?:protocols|mpls)|acl|qos|lldp|lacp|stp|relay-agent)\/(?:.+\/)?interfaces\/interface$/u,
   },
+  addressPaths: [
+    "interfaces/interface/subinterfaces/subinterface/ipv[46]/addresses/address",
+    "interfaces/interface/routed-vlan/ipv[46]/addresses/address",
+  ],
   configSchema,
 };

@@ -79,5 +79,6 @@ export const srlinux: ModelFamily = {
     Interface:
       /^\/(?:network-instance\/protocols\/(?:isis|ospf|ldp|pim|igmp|mld)|acl|qos|bfd|system\/lldp)\/(?:.+\/)?(?:sub)?interface$/u,
   },
+  addressPaths: ["interface/subinterface/ipv[46]/address"],
   configSchema,
 };

@@ -10,9 +10,6 @@ export interface AccessControl {
   readonly rolesLifetimeMs: number;
 }
 
-/** The actor of a refused request whose name nobody authenticated. */
-export const UNVERIFIED = "(unverified)";
-
 export function unsignedRefusal(what: string): {
   readonly kind: "refused";
   readonly code: string;

@@ -1,9 +1,10 @@
 /** Verifies the server's signature on workflow starts and decisions, and audits those that lack it. */
 import type { Admission, AdmissionActivities, WorkflowRequest } from "../../../contract/activities/admission.ts";
+import { UNVERIFIED } from "../../../contract/decision-source.ts";
 import { Message } from "../../../contract/messages.ts";
 import { workflowId } from "../../../contract/workflows.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import { type AccessControl, UNVERIFIED, unsignedRefusal } from "./access-control.ts";
+import { type AccessControl, unsignedRefusal } from "./access-control.ts";
 
 const ADMITTED: Admission = { kind: "admitted" };
 

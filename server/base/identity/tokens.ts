@@ -5,6 +5,7 @@ import type { IssuedToken, RevokedToken, TokenView } from "../../../contract/api
 import type { TokenRecord, UserDirectory } from "../../../graph/access/user-directory.ts";
 import { digestOf } from "../../../graph/canonical-json.ts";
 import { newApiToken } from "../../../runtime/api/api-access.ts";
+import { inGroups } from "../in-groups.ts";
 import { badRequest, conflict, notFound } from "../request-error.ts";
 import { type Caller, LOCAL_NAME, requireRole, unauthorized } from "./caller.ts";
 import { changeUsers, findUser } from "./users.ts";
@@ -41,6 +42,13 @@ export async function revokeToken(users: UserDirectory, token: TokenView): Promi
   const alsoRevoked = descendants.filter(({ state }) => state === "active").map(({ id }) => id);
   await users.record(() => ({ kind: "revoke-token", id: token.id }));
   return { ...token, state: "revoked", alsoRevoked };
+}
+
+/** Returns the tokens that were not revoked yet. Expired ones count, because the clock may be set back. */
+export async function revokeAllTokens(users: UserDirectory): Promise<readonly TokenRecord[]> {
+  const tokens = users.table.tokens.filter(({ revoked }) => !revoked);
+  await inGroups(tokens, ({ id }) => users.record(() => ({ kind: "revoke-token", id })));
+  return tokens;
 }
 
 export async function createToken(users: UserDirectory, caller: Caller, request: TokenRequest): Promise<IssuedToken> {

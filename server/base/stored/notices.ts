@@ -10,7 +10,6 @@ export function asNotices(kind: NoticeKind, texts: readonly string[]): readonly 
   return texts.map((text) => ({ kind, text }));
 }
 
-/** Two lists, because released clients read `notices` as strings. */
 export function storedNotices(notices: readonly Notice[]): Pick<ProposalDocument, "notices" | "noticeKinds"> {
   if (notices.length === 0) return {};
   return { notices: notices.map(({ text }) => text), noticeKinds: notices.map(({ kind }) => kind) };

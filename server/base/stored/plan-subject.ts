@@ -4,7 +4,7 @@ import type { Submission } from "../../../contract/workflows.ts";
 import { isStoreError } from "../../../graph/store-error.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import { requester } from "../../../contract/attribution.ts";
-import { planContents, sourceCommit, unlessPruned } from "./stored-plan.ts";
+import { type PlanContents, planContents, sourceCommit, unlessPruned } from "./stored-plan.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { PlanHeader } from "../../../plan/documents/plan-document.ts";
 import { compareNames } from "../../../plan/review/device-ranges.ts";
@@ -13,6 +13,9 @@ import { readHeader, readSection } from "./plan-document.ts";
 import type { CacheContext, CacheKind } from "../caches.ts";
 import type { PutCommit } from "../../../contract/commit.ts";
 import { commitOf } from "./origins.ts";
+import { fileOf } from "../../../services/edits/edit.ts";
+import { inGroups } from "../in-groups.ts";
+import { submittedEdit } from "./stored-edit.ts";
 import { changeSteps } from "../../../plan/procedure/steps.ts";
 
 export interface PlanSubject {
@@ -50,7 +53,7 @@ export function storedSubject({ store, caches }: CacheContext, plan: PlanRecord)
 async function readSubject(context: CacheContext, plan: PlanRecord): Promise<PlanSubject> {
   const { store } = context;
   const header = await readHeader(store, plan.digest);
-  const { options, submission, notes } = plan.direction === "export" ? {} : await planContents(store, plan);
+  const { options, submission, notes, sections } = plan.direction === "export" ? {} : await planContents(store, plan);
   const headers = await changeHeaders(store, header);
   const devices = headers.flatMap((each) => [
     ...Object.keys(each.sections),
@@ -60,7 +63,9 @@ async function readSubject(context: CacheContext, plan: PlanRecord): Promise<Pla
   const services = headers.flatMap((each) => [...(each.instances ?? []), ...(each.affected ?? [])]);
   return {
     title:
-      options?.title ?? (await submissionTitle(context, header, submission)) ?? defaultTitle({ ...header, ...notes }),
+      options?.title ??
+      (await submissionTitle(context, header, submission, sections)) ??
+      defaultTitle({ ...header, ...notes }),
     comment: options?.comment,
     commit: commitOf(submission),
     reverts: submission?.kind === "revert" ? submission.plan : undefined,
@@ -91,12 +96,28 @@ async function submissionTitle(
   context: CacheContext,
   { sections }: PlanHeader,
   submission: Submission | undefined,
+  planned: PlanContents["sections"] = [],
 ): Promise<string | undefined> {
   if (submission?.kind === "rollback") return `roll back to revision ${submission.to}`;
   if (submission?.kind === "revert") return revertTitle(submission.plan, await titleOf(context, submission.plan));
   const [section] = Object.values(sections);
   if (submission?.kind !== "edit" || section === undefined) return undefined;
-  return editTitle((await readSection(context.store, section)).operations);
+  const titled = (await sectionOfEachFile(context.store, submission, planned)) ?? [section];
+  const read = await inGroups(titled, async (each) => (await readSection(context.store, each)).operations);
+  return editTitle(read.flat());
+}
+
+/** Of a load with several files: for each file, the section of one device that it changes. */
+async function sectionOfEachFile(
+  store: GraphStore,
+  submission: Submission,
+  planned: PlanContents["sections"],
+): Promise<readonly string[] | undefined> {
+  const edit = planned.length > 1 ? await submittedEdit(store, submission) : undefined;
+  if (edit?.kind !== "load" || edit.also === undefined) return undefined;
+  const written = planned.filter(({ operations }) => operations > 0);
+  const byFile = Map.groupBy(written, ({ device }) => fileOf(edit, device));
+  return [...byFile.values()].flatMap(([first]) => first?.section ?? []);
 }
 
 async function titleOf(context: CacheContext, plan: string): Promise<string | undefined> {

@@ -1,4 +1,5 @@
 /** Facts about a stored plan that both the API and the activities read. */
+import type { Neighborhood } from "../../../analysis/health/neighborhood.ts";
 import type { StorePlanRequest } from "../../../contract/activities/plan.ts";
 import { type ApprovalWindow, commonWindow } from "../../../plan/approval/approval-window.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
@@ -8,7 +9,7 @@ import type { GraphStore } from "../../../graph/store.ts";
 import { sharedDocument } from "../../../graph/documents/shared-documents.ts";
 import type { RevisionBody } from "../../../services/desired-state.ts";
 import type { PutCommit } from "../../../contract/commit.ts";
-import type { HeaderNotes } from "../../../plan/documents/early-format.ts";
+import type { HeaderNotes } from "../../../plan/review/header-notes.ts";
 import type { ProcedureCommit, ProcedureRequest } from "../../../contract/procedure.ts";
 import type { UnreadChanges } from "./notices/unread-changes.ts";
 import type { ListedRoutes } from "../../../contract/planned-devices.ts";
@@ -21,14 +22,14 @@ export interface PlanContents extends Pick<StorePlanRequest, "unreachable" | "pa
   readonly sections: readonly (StorePlanRequest["sections"][number] & { readonly isTemporary?: true })[];
   /** Of a procedure: the digest of its ProcedureRequest. */
   readonly request?: string;
-  /** Present if the header has the early format, which lacks them. */
+  /** Releases up to 0.30 kept these out of some headers. */
   readonly notes?: HeaderNotes;
   /** Present if a device was not read. Releases up to 0.26 omit it. */
   readonly unreadChanges?: UnreadChanges;
-  /** Releases up to 0.29 omit it. Their plans have no effect on a filter, whatever they do to one. */
-  readonly comparesFilters?: true;
   /** The sections for which the affected routes were listed. A procedure has them in its previews. */
   readonly routes?: readonly ListedRoutes[];
+  /** Of the devices whose state is checked. The header has what the approver needs of it. */
+  readonly neighborhood?: Neighborhood;
   /** About the routes at the time of planning. They are shown, and not approved. */
   readonly routeWarnings?: readonly string[];
 }
@@ -37,10 +38,13 @@ export function planContents(store: GraphStore, { contents }: Pick<PlanRecord, "
   return sharedDocument((digest) => store.documents.getText(digest), contents);
 }
 
-/** Empty for a plan without contents, such as the draft of an earlier release. */
+/** Undefined for a plan without contents, such as the draft of an earlier release. */
+export async function keptContents(store: GraphStore, contents: string | undefined): Promise<PlanContents | undefined> {
+  return contents === undefined ? undefined : unlessPruned(planContents(store, { contents }));
+}
+
 export async function storedRouteWarnings(store: GraphStore, contents: string | undefined): Promise<readonly string[]> {
-  const stored = contents === undefined ? undefined : await unlessPruned(planContents(store, { contents }));
-  return stored?.routeWarnings ?? [];
+  return (await keptContents(store, contents))?.routeWarnings ?? [];
 }
 
 /** The sections whose operations are sent to a device. */
@@ -136,10 +140,10 @@ export async function sourceCommit(store: GraphStore, plan: PlanRecord): Promise
   return (await sharedDocument<ProcedureRequest>((digest) => store.documents.getText(digest), request)).commit;
 }
 
-/** The authors of the plan's commits, or those of the plan that it refreshes. */
-export async function commitAuthors(store: GraphStore, plan: PlanRecord): Promise<readonly string[]> {
+/** The commit that names the plan's authors: its own, or that of the plan that it refreshes. */
+export async function authoredCommit(store: GraphStore, plan: PlanRecord): Promise<ProcedureCommit | undefined> {
+  const commit = await sourceCommit(store, plan);
+  if (commit?.authors !== undefined) return commit;
   const [earlier] = (await store.planIndex()).refreshed(plan);
-  return (
-    (await sourceCommit(store, plan))?.authors ?? (earlier === undefined ? [] : commitAuthors(store, earlier.plan))
-  );
+  return earlier && authoredCommit(store, earlier.plan);
 }

@@ -13,11 +13,10 @@ import { isDefect } from "../defect.ts";
 
 type StoredSubmission = SubmissionDocument | EncryptedSubmission;
 
-export async function storeSubmission(
-  { store, caches }: CacheContext,
-  submission: SubmissionDocument,
-): Promise<string> {
+/** A stored submission is compiled again when its change is planned again, so it records that it is guarded. */
+export async function storeSubmission({ store, caches }: CacheContext, given: SubmissionDocument): Promise<string> {
   const { documents } = store;
+  const submission: SubmissionDocument = { ...given, isGuarded: true };
   if (submission.files.length === 0) return documents.put(canonicalJson(submission));
   const files = await encryptJson(store, submission.files);
   const services = instanceNames(await readFiles(caches, submission.files));

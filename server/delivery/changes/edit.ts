@@ -23,7 +23,7 @@ import { type Notice, asNotices } from "../../base/stored/notices.ts";
 import { compileRestore } from "./restore-version.ts";
 import { type StoredEdit, storeEdit } from "../../base/stored/stored-edit.ts";
 import { decryptJson } from "../../base/stored/encrypted-json.ts";
-import { findDevices } from "../../inventory/devices/find-device.ts";
+import { type ResolvedEdit, resolveEdit } from "./edit-devices.ts";
 import { type ChangeContext, type ChangeRequest, draftFor, startChange } from "./start-change.ts";
 import type { ProposalRequest } from "../../../contract/activities/plan.ts";
 import { hasIdentities } from "../../../codec/cli/line-identity.ts";
@@ -33,13 +33,13 @@ export async function submitEdit(
   { devices, edit, review, ...change }: EditRequest,
   actor: string,
 ): Promise<StartedSubmission> {
-  const ids = (await findDevices(context.store, devices)).map(({ id }) => id);
-  return startEdit(context, { ids, edit }, { change, actor, draft: draftFor(review, change) });
+  const resolved = await resolveEdit(context.store, devices, edit);
+  return startEdit(context, resolved, { change, actor, draft: draftFor(review, change) });
 }
 
 export async function startEdit(
   context: ChangeContext,
-  { ids, edit }: { readonly ids: readonly string[]; readonly edit: Edit },
+  { ids, edit }: ResolvedEdit,
   request: ChangeRequest,
 ): Promise<StartedSubmission> {
   const document = await storeEdit(context.store, ids, withRefusals(edit, request));
@@ -57,7 +57,11 @@ function withRefusals(edit: Edit, { change: { mode, unmatchedLines }, draft }: C
 export async function compileStoredEdit(
   context: ServerContext,
   digest: string,
-  { actor, agent, limitsSecretRefs }: Pick<ProposalRequest, "actor" | "agent" | "limitsSecretRefs">,
+  {
+    actor,
+    agent,
+    limitsSecretRefs,
+  }: Pick<ProposalRequest, "actor" | "agent"> & { readonly limitsSecretRefs?: true | undefined },
   supposed?: readonly DesiredDevice[],
 ): Promise<CompiledSubmission> {
   const document = await readFormat<EditDocument>(context.read, digest, "tenure-edit/1");
@@ -76,7 +80,7 @@ export async function compileStoredEdit(
       desired,
       schema: await context.schemaOf(desired.moduleSet),
       profile: context.profileOf(record),
-      isSecret: (node) => context.isSecret(record, node),
+      isSecret: (node, text) => context.isSecret(record, node, text),
       acceptsLiteral: () => true,
     };
     let compiled: Result<CompiledEdit>;

@@ -57,6 +57,8 @@ export function refuseWriteOptions(submission: Submission, options: ChangeOption
     ...(options.nextCredentials === undefined ? [] : ["--next-credentials"]),
     ...(options.rollout === undefined ? [] : ["rollout options"]),
     ...(options.checks === undefined ? [] : ["health checks"]),
+    ...(options.expectLoss === undefined ? [] : ["--expect-loss"]),
+    ...(options.expectGain === undefined ? [] : ["--expect-gain"]),
   ];
   const subject = submission.kind === "decommission" ? "decommissioning" : mode && `--${mode}`;
   if (subject !== undefined && flags.length > 0)

@@ -7,6 +7,7 @@ import { canonicalText } from "../../../graph/documents/typed-documents.ts";
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import { isStoreError } from "../../../graph/store-error.ts";
 import type { DesiredDevice, RevisionBody } from "../../../services/desired-state.ts";
+import { acceptedUnmanaged } from "../../inventory/devices/accepted-unmanaged.ts";
 import type { CurrentGoal } from "../../inventory/devices/goal-notes.ts";
 import { keptDocument } from "../../inventory/devices/goal-cache.ts";
 import { awaitsRestore } from "../../inventory/devices/lifecycle/replacement.ts";
@@ -37,7 +38,9 @@ export async function planTarget(
   // The verdict is recorded for `revision`, so the goal must still be the current one.
   if ((await store.newestRevision({ kind: "device", id: record.id })) !== current.written)
     return planTarget(context, request);
+  const unmanaged = await acceptedUnmanaged(store, record.id);
   const base = {
+    ...(unmanaged && { unmanaged }),
     ...(await targetCredentials(store, record, options)),
     ...{ device: await context.referenceOf(record), goalBefore, revision, proposal },
     ...(policy === undefined ? {} : { validationPolicy: await store.documents.put(policyDocument(policy)) }),
@@ -168,8 +171,5 @@ function refuseOtherBasis({ id, name, moduleSet }: DeviceRecord, { basis }: Revi
 /** Configurations of different module sets cannot be compared. */
 function refuseOtherModules({ name, moduleSet }: DeviceRecord, desired: string): void {
   if (moduleSet === desired) return;
-  throw new RefusedError(
-    `the YANG modules of ${name} changed since its last import. Review with: tenure import ${name} --preview; then run: tenure import ${name} (with --keep-desired if it lost its configuration)`,
-    [],
-  );
+  throw new RefusedError(`the YANG modules of ${name} changed since its last import. Run: tenure import ${name}`, []);
 }

@@ -39,8 +39,9 @@ export async function submitPortEdit(
   const portEdit = { device: id, ports, changes };
   const document = await storeSubmission(context, { format: "tenure-submission/1", files: [], portEdit });
   const names = ports.map((port) => port.name);
-  const title = change.title ?? editTitle(name, names, changes);
-  return startChange(context, { kind: "put", document }, { change: { ...change, title }, actor });
+  const label =
+    change.title === undefined && ({ title: editTitle(name, names, changes), isTitleDerived: true } as const);
+  return startChange(context, { kind: "put", document }, { change: { ...change, ...label }, actor });
 }
 
 export async function compilePortEdit(

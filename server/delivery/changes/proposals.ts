@@ -105,7 +105,8 @@ async function compile(
   request: ProposalRequest,
   { documentScope, throwIfCancelled }: Compilation,
 ): Promise<CompiledSubmission> {
-  const { submission, scope: roles, limitsSecretRefs } = request;
+  const { submission, scope: roles } = request;
+  const { limitsSecretRefs } = submission;
   switch (submission.kind) {
     case "put": {
       const document = await decryptedSubmission(context.store, submission.document);
@@ -143,7 +144,7 @@ async function compile(
     case "decommission":
       return compileDecommission(context.store, submission.devices);
     case "edit":
-      return compileStoredEdit(context, submission.document, request);
+      return compileStoredEdit(context, submission.document, { ...request, limitsSecretRefs });
     case "rollback":
       return compileRollback(context, submission);
     case "revert":

@@ -29,6 +29,7 @@ import { storedInstanceText } from "../../intent/services/lifecycle/stored-insta
 import { readFiles } from "../../base/stored/read-files.ts";
 import { type CompileContext, type DocumentSources, orRefuse, refusal } from "../../inventory/compile-context.ts";
 import { definitionLibrary, definitionWrites, withOwnDocument } from "../../intent/changes/put-definitions.ts";
+import { refuseFixedSecrets } from "../../intent/changes/fixed-secrets.ts";
 import { refuseNotImported, unknownTargets, withoutDecommissioned } from "../../intent/changes/put-targets.ts";
 import { breathe, inTurns } from "../../../runtime/in-turns.ts";
 import { mapInSteps } from "../../../model/steps.ts";
@@ -82,7 +83,7 @@ export async function readDocuments(
 
   const expanded = await inTurns(
     mapInSteps(newer.instances, (each) =>
-      submission.refresh ? refreshedTargets(each, present) : submittedTargets(each, stored.get(each.name), present),
+      (submission.refresh ? refreshedTargets : submittedTargets)(each, stored.get(each.name), present),
     ),
   );
   const targeted = expanded.flatMap((result) => (result.kind === "ok" ? result.value : []));
@@ -101,6 +102,7 @@ export async function readDocuments(
   if (skipped.length > 0) throw refusal(skipped);
   const writes = await definitionWrites(store, definitions);
   await refuseInvalidRules(context, definitions, writes);
+  await refuseFixedSecrets(context, { definitions, writes, records }, orRefuse(prepared));
   const calendarWarnings = checkCalendars(context, definitions, writes, records);
 
   const documents = new Map(newer.instances.map((each) => [each.name, each]));
@@ -123,6 +125,7 @@ export async function readDocuments(
   return {
     ...sources,
     submission,
+    limitsSecretRefs: context.limitsSecretRefs,
     documentScope,
     records,
     definitions,

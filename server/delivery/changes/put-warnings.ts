@@ -11,7 +11,6 @@ import { definitionsIn } from "../../../services/nested/parts.ts";
 import type { PutInstance } from "../../../services/ownership/propose.ts";
 import type { CompiledPut } from "../../../services/put/compile-changes.ts";
 import { waitingConditions } from "../../../services/resources/conditions.ts";
-import { literalWarnings } from "../../intent/services/service-secrets.ts";
 
 export function putWarnings(
   { choice, state, outputs, retried }: CompiledPut,
@@ -19,7 +18,6 @@ export function putWarnings(
 ): readonly ProposalFinding[] {
   const prepared = choice.compiled.map((each) => each.prepared);
   return [
-    ...literalWarnings(state, [...outputs, ...retried]),
     ...waitingWarnings(state, [...outputs, ...retried]),
     ...emptyWarnings(state, outputs),
     ...selectorWarnings(prepared, records),

@@ -1,6 +1,7 @@
 /** Makes the proposal of a put, a refresh, a pull request or a sync. Writes only documents. */
 import type { SubmissionDocument } from "../../../contract/documents.ts";
-import { type ProposedPut, put } from "../../../services/put/put.ts";
+import { guardedPut } from "../../../services/put/guarded-put.ts";
+import type { ProposedPut } from "../../../services/put/put.ts";
 import { type CompileContext, type CompiledSubmission, orRefuse } from "../../inventory/compile-context.ts";
 import { storeOwnDocuments } from "../../intent/changes/put-definitions.ts";
 import { type PutDocuments, readDocuments } from "./put-documents.ts";
@@ -18,7 +19,9 @@ export async function compilePut(
   const documents = await readDocuments(context, submission, terms);
   const request = { ...documents, unread: new Set(terms.unread?.map(({ device }) => device)) };
   const present = presentState(context, documents, terms);
-  const proposed = submission.isUnfiled ? await unfiledPut(request, present) : orRefuse(await put(request, present));
+  const proposed = submission.isUnfiled
+    ? await unfiledPut(request, present)
+    : orRefuse(await guardedPut(request, present));
   return finishPut(documents, proposed);
 }
 

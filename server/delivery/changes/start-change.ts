@@ -12,9 +12,9 @@ import { recordTitle, refuseWriteOptions } from "./ownership-only.ts";
 import { checkRollout } from "./rollout-request.ts";
 import { readWindow } from "./read-window.ts";
 
-/** A refresh passes the `window` of its plan. */
+/** A refresh passes the `window` and `stateCheck` of its plan. */
 export function permissionsOf(
-  request: PlanPermissions & Pick<PlanOptions, "window">,
+  request: PlanPermissions & Pick<PlanOptions, "window" | "stateCheck">,
   zone: string,
 ): Omit<PlanOptions, "policy" | "includeDrift"> {
   const {
@@ -26,7 +26,7 @@ export function permissionsOf(
     serviceChecks,
     rollout,
   } = request;
-  const { title, comment } = request;
+  const { title, comment, expectLoss, expectGain } = request;
   return {
     title,
     comment,
@@ -36,11 +36,22 @@ export function permissionsOf(
     allowDeleteUnmanaged,
     checks,
     serviceChecks,
+    checkTiming: request.checkTiming,
+    stateCheck: request.noCheck ? "skip" : (request.stateCheck ?? "run"),
+    expectLoss: expectLoss && [...new Set(expectLoss)].sort(),
+    expectGain: expectGain && [...new Set(expectGain)].sort(),
     rollout,
     window: readWindow(request, zone, request.window),
     nextCredentials: request.nextCredentials,
-    earlyFormat: request.earlyFormat,
   };
+}
+
+/** A change that Tenure plans again keeps the checks that were approved, even if those were none. */
+export function keptStateCheck(
+  { stateCheck }: Pick<PlanOptions, "stateCheck">,
+  follows: PlanLink | undefined,
+): Pick<PlanOptions, "stateCheck"> {
+  return follows?.isAutomatic === true ? { stateCheck } : {};
 }
 
 export type ChangeContext = Pick<
@@ -51,8 +62,9 @@ export type ChangeContext = Pick<
 export interface ChangeRequest {
   /** Tenure continues an approved change in its author's name, so their present roles do not count. */
   readonly isAutomatic?: true;
-  /** Only the server sets `test`, `agent`, `revertsCredentialsOf` and `window`. */
-  readonly change: ChangeOptions & Pick<PlanOptions, "test" | "agent" | "revertsCredentialsOf" | "window">;
+  /** Only the server sets `test`, `agent`, `revertsCredentialsOf`, `window`, `stateCheck` and `isTitleDerived`. */
+  readonly change: ChangeOptions &
+    Pick<PlanOptions, "test" | "agent" | "revertsCredentialsOf" | "window" | "stateCheck" | "isTitleDerived">;
   readonly actor: string;
   readonly follows?: PlanLink | undefined;
   readonly draft?: true | undefined;
@@ -76,8 +88,11 @@ export async function startChange(
     policy: change.policy ?? (change.rollout === undefined ? "all-or-nothing" : "per-device"),
     includeDrift: change.includeDrift ?? "leave",
     ...permissionsOf(change, timeZone),
+    ...keptStateCheck(change, follows),
+    ...((submission.kind === "revert" || submission.kind === "rollback") && { stateCheck: "way-back" }),
     revertsCredentialsOf: change.revertsCredentialsOf,
     title: change.title ?? (change.mode === "record" ? recordTitle(submission) : undefined),
+    ...(change.isTitleDerived && { isTitleDerived: true }),
     ...(change.test === undefined ? {} : { test: change.test }),
     ...(change.agent === undefined ? {} : { agent: change.agent }),
   };
@@ -89,10 +104,9 @@ export async function startChange(
     input: {
       submissionId: ids.submission,
       plan: ids.plan,
-      submission,
+      submission: !isAutomatic && isLinkRequest() ? { ...submission, limitsSecretRefs: true } : submission,
       actor,
       scope: isAutomatic ? undefined : submitterScope(store, actor),
-      ...(!isAutomatic && isLinkRequest() && { limitsSecretRefs: true }),
       mode: change.mode,
       options,
       timing,
@@ -112,7 +126,7 @@ export function draftFor(review: true | undefined, { mode }: Pick<ChangeOptions,
 }
 
 function refuseApplyOptions(change: ChangeOptions): void {
-  if (change.checks !== undefined)
+  if ((change.checks ?? change.expectLoss ?? change.expectGain) !== undefined)
     throw badRequest("--record writes to no device, so it cannot run health checks; give them to the later plan");
   if (change.rollout !== undefined)
     throw badRequest("--record writes to no device, so it has no rollout; give its options to the later plan");

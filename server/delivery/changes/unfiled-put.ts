@@ -1,13 +1,14 @@
 /** A put of documents that are in no file, as the console's form makes it. */
 import { mainOrigin } from "../../../services/documents/origins.ts";
 import type { PresentState } from "../../../services/put/present-state.ts";
-import { type ProposedPut, put } from "../../../services/put/put.ts";
+import { guardedPut } from "../../../services/put/guarded-put.ts";
+import type { ProposedPut } from "../../../services/put/put.ts";
 import { rivalErrors } from "../../../services/resources/rivals.ts";
 import { orRefuse, refusal } from "../../inventory/compile-context.ts";
 import type { PutDocuments } from "./put-documents.ts";
 
 export async function unfiledPut(documents: PutDocuments, present: PresentState): Promise<ProposedPut> {
-  const proposed = orRefuse(await put(withUnfiledServices(documents), present));
+  const proposed = orRefuse(await guardedPut(withUnfiledServices(documents), present));
   refuseRivals(proposed, documents);
   return proposed;
 }

@@ -12,7 +12,8 @@ import { inGroups } from "../../base/in-groups.ts";
 import { conflict } from "../../base/request-error.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
 import { rollbackDeadline } from "../../inventory/transactions/device-progress.ts";
-import { REDO_ADVICE } from "./loss-alert.ts";
+import { revokeAllTokens } from "../../base/identity/tokens.ts";
+import { redoAdvice } from "./loss-alert.ts";
 import { afterLoss, handOverPlan } from "./lost-plans.ts";
 import { noticePlanAhead } from "./workflow-ahead.ts";
 import { OPEN_PLAN_STATES } from "../../../contract/plan-state.ts";
@@ -59,15 +60,24 @@ export class LossService {
     });
   }
 
-  accept(actor: string, comment: string | undefined): Promise<AcceptedLoss> {
+  accept(actor: string, comment: string | undefined, keepsTokens?: true): Promise<AcceptedLoss> {
     return this.#mutex.run(async () => {
       const loss = this.#context.store.losses.unaccepted;
       if (loss === undefined) throw conflict("wrong-state", "no loss of data is waiting to be accepted");
       await this.#report();
-      const plans = await this.#accept(loss, actor, comment);
+      const plans = await this.#accept({ ...loss, keepsTokens }, actor, comment);
       const pending = await pendingChangeLines(this.#context.store);
-      return { lost: loss.evidence, advice: REDO_ADVICE, plans, pending, run: await this.#checkDevices() };
+      const advice = redoAdvice(this.#context.store, keepsTokens);
+      return { lost: loss.evidence, advice, plans, pending, run: await this.#checkDevices() };
     });
+  }
+
+  /** Ends the pause after a restore. Safe to repeat. */
+  async resume(): Promise<{ readonly wasPaused: boolean }> {
+    const { losses } = this.#context.store;
+    const wasPaused = losses.isPaused;
+    if (wasPaused) await losses.update({ isPaused: false });
+    return { wasPaused };
   }
 
   async #report(): Promise<void> {
@@ -84,6 +94,7 @@ export class LossService {
   async #accept(loss: Loss, actor: string, detail: string | undefined): Promise<readonly string[]> {
     const { store, timing } = this.#context;
     const { noticed } = loss;
+    if (loss.keepsTokens !== true) await this.#revokeTokens(actor);
     const open = await store.plans(OPEN_PLAN_STATES);
     const plans = [...new Set([...(loss.plans ?? []), ...open.map(({ plan }) => plan.plan)])];
     await store.losses.update({ plans });
@@ -104,6 +115,20 @@ export class LossService {
     const checksDue = loss.restoredBy === undefined ? [noticed, rollbackDeadline(timing, noticed)] : [];
     await store.losses.update({ accepted: Date.now(), acceptedAfter: store.journal.last.n, checksDue });
     return plans;
+  }
+
+  /** The lost data may have revoked any of them. */
+  async #revokeTokens(actor: string): Promise<void> {
+    const { users, audit } = this.#context.store;
+    await inGroups(await revokeAllTokens(users), ({ id, user }) =>
+      audit.record({
+        action: "token.revoke",
+        result: "ok",
+        actor,
+        subject: user,
+        detail: `${id}, after a loss of data`,
+      }),
+    );
   }
 
   /** Every running workflow may rely on lost data. Temporal's list can lag, so those that the store knows are added. */

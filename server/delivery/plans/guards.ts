@@ -45,6 +45,7 @@ import { refuseRetiredKeys } from "../../inventory/secrets/retired-keys.ts";
 import { cliBlockers, untestedWrite } from "./planning/cli-refusals.ts";
 import { refuseUnguardedManagement, refuseUnmatchedLines, refuseUnsafeTest } from "./planning/section-refusals.ts";
 import { refuseUnusedChecks } from "./planning/target-checks.ts";
+import { refuseUnsavablePlan } from "./planning/unsavable-devices.ts";
 import { unusableProfiles } from "./planning/unusable-profiles.ts";
 import { validationInputs, validationStaleness } from "./staleness/changed-validation.ts";
 import { heldChanges, heldChangesOf } from "./holds/held-changes.ts";
@@ -58,6 +59,8 @@ import { closedAtFence, closedInPreflight, closedAtStart } from "../calendars/ca
 import { reservedReasons, reservedAtStart } from "../procedures/run/reservations.ts";
 import { refuseUnsafeStep } from "../procedures/run/step-guard.ts";
 import { sectionsInUse } from "../../inventory/dialects/present-section.ts";
+import { refuseBrokenLinks } from "./planning/link-problems.ts";
+import { refuseRouteLosses } from "./planning/route-warnings.ts";
 import { writtenSections } from "../../base/stored/stored-plan.ts";
 import { lapsedApprovals } from "./decisions/approver-standing.ts";
 import { quarantineReasons } from "../../inventory/transactions/quarantined.ts";
@@ -154,6 +157,8 @@ const GUARDS: Readonly<Record<string, Guard>> = {
   healthChecks: {
     refusePlanned: (context, { request }) => (request.options.late ? undefined : refuseUnusedChecks(context, request)),
   },
+  links: { refusePlanned: refuseBrokenLinks },
+  routeLosses: { refusePlanned: ({ store }, planned) => refuseRouteLosses(store, planned) },
   deviceTests: { refusePlanned: refuseUnsafeTest },
   unmatchedLines: { refuse: refuseUnpredictedPut, refusePlanned: (_, planned) => refuseUnmatchedLines(planned) },
   cliWrites: { blockedBy: cliBlockers, refusesPlan: true, stopsWrite: untestedWrite },
@@ -161,6 +166,7 @@ const GUARDS: Readonly<Record<string, Guard>> = {
   ownershipOnly: {
     refusePlanned: (context, { request, sections, unread }) => refuseOperations(context, request, sections, unread),
   },
+  saving: { refusePlanned: refuseUnsavablePlan },
   managementAccess: { refusePlanned: (_, planned) => refuseUnguardedManagement(planned) },
   // The device worker refuses a new plan, with `requireSafetySettings`.
   profilePaths: { blockedBy: unusableProfiles },

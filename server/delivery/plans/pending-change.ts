@@ -1,6 +1,9 @@
 /** What the guards are asked about, at each stage of a change. */
+import type { Neighborhood } from "../../../analysis/health/neighborhood.ts";
+import type { LinkProblem } from "../../../analysis/links/broken-links.ts";
 import type { StorePlanRequest } from "../../../contract/activities/plan.ts";
 import type { PutCommit } from "../../../contract/commit.ts";
+import type { ListedRoutes } from "../../../contract/planned-devices.ts";
 import type { PlanOptions } from "../../../contract/workflows.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import type { SectionRisk } from "../../../plan/text/write-text.ts";
@@ -31,6 +34,10 @@ export interface PlannedChange {
   readonly sections: readonly SectionOutline[];
   /** The names of the devices that could not be read. */
   readonly unread: readonly string[];
+  /** The present routes that its changes of routing policy affect. */
+  readonly routes: readonly ListedRoutes[];
+  readonly links: readonly LinkProblem[];
+  readonly neighborhood?: Neighborhood | undefined;
 }
 
 export interface OpenedPlan {

@@ -25,8 +25,7 @@ import { shortCommit } from "../../../contract/commit.ts";
 import { temporalWait } from "./temporal-outage.ts";
 import { WEAK_TRANSPORTS } from "../../../plan/text/device-limits.ts";
 import { staleSummary } from "./staleness/stale-summary.ts";
-import type { HeaderNotes } from "../../../plan/documents/early-format.ts";
-import { noteWarnings } from "../../../plan/review/header-notes.ts";
+import { type HeaderNotes, noteWarnings } from "../../../plan/review/header-notes.ts";
 import { type Reason, reasonMessages } from "../../../plan/review/reason.ts";
 import { summaryUrl } from "./temporal-links.ts";
 import { workflowId } from "../../../contract/workflows.ts";
@@ -112,7 +111,6 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     ],
     staleSummary: await staleSummary(store, view, { ...line, outcomes }),
     cautions,
-    headerNotes: contents?.notes,
     weakTransports: weakTransports.length === 0 ? undefined : weakTransports,
     blockedBy: blockedBy.length === 0 ? undefined : blockedBy,
     compliance,
@@ -152,7 +150,11 @@ function staleRemarks({ staleBecause, policy, isPlannedAgain: isReplaced }: Plan
   return [`it is out of date and will be refused${where}: ${staleBecause.join("; ")}`];
 }
 
-async function omittedNoteWarnings(store: GraphStore, digest: string, notes?: HeaderNotes): Promise<readonly string[]> {
+export async function omittedNoteWarnings(
+  store: GraphStore,
+  digest: string,
+  notes?: HeaderNotes,
+): Promise<readonly string[]> {
   if (notes === undefined) return [];
   const header = await readHeader(store, digest);
   return noteWarnings({ ...notes, ...(await putDirectories(store, { ...header, ...notes })) });

@@ -4,12 +4,14 @@ import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import { describeNeeds } from "../../../plan/approval/approvals.ts";
 import type { CacheContext } from "../../base/caches.ts";
 import { planSubject } from "../../base/stored/plan-subject.ts";
+import { publicTitle } from "../../base/stored/public-title.ts";
 
 /** They are only displayed, so a header that cannot be read is left to the steps that depend on it. */
 async function shownFacts(context: CacheContext, plan: PlanRecord): Promise<Pick<StoredPlan, "caption" | "devices">> {
   const subject = await planSubject(context, plan).catch(() => undefined);
   if (subject === undefined) return {};
-  const { title, commit, devices } = subject;
+  const { commit, devices } = subject;
+  const title = await publicTitle(context, plan);
   const caption = planCaption(plan.author, { title, agent: plan.agent }, commit);
   return devices.length === 0 ? { caption } : { caption, devices: devices.length };
 }

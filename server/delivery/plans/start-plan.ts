@@ -16,10 +16,11 @@ export async function startDriftPlan(
   request: CreatePlanRequest,
   actor: string,
 ): Promise<StartedSubmission> {
-  const { direction, policy, paths = [] } = request;
+  const { direction, policy, paths = [], devices = [], all = false } = request;
+  if (all === devices.length > 0) throw badRequest('give either "devices", or "all": true for the whole network');
   if (direction === "accept" && policy === "per-device")
     throw badRequest("--direction accept cannot be combined with --policy per-device");
-  const ids = (await findDevices(context.store, request.devices)).map(({ id }) => id);
+  const ids = (await findDevices(context.store, devices)).map(({ id }) => id);
   return startPlan(context, {
     actor,
     source: driftSource(direction, await storeList(context.store, ids), [...paths].sort()),

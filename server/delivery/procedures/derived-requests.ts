@@ -40,8 +40,8 @@ function movedStep(step: RequestedStep, from: number, effects: Effects): Request
   if (step.kind !== "revert") return step;
   if (step.reverts >= from) return { ...step, reverts: step.reverts - from };
   const plan = effects.get(step.reverts)?.plan ?? "";
-  const { label, place, checks } = step;
-  return { kind: "change", label, place, checks, change: { kind: "revert", plan }, revertsPlan: plan };
+  const { label, place, checks, expectLoss } = step;
+  return { kind: "change", label, place, checks, expectLoss, change: { kind: "revert", plan }, revertsPlan: plan };
 }
 
 /** What a procedure has kept for the checks of its revert. */

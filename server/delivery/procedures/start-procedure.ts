@@ -20,7 +20,7 @@ import { durationSeconds } from "../../../services/documents/checks/check-spec.t
 import { type ExpandedRound, type StepChange, expandProcedure } from "../../../services/procedures/expand-procedure.ts";
 import { readProcedure } from "../../../services/procedures/read-procedure.ts";
 import { refusePlaceholders } from "../../../services/review/placeholders.ts";
-import { permissionsOf } from "../changes/start-change.ts";
+import { keptStateCheck, permissionsOf } from "../changes/start-change.ts";
 import { storeEdit } from "../../base/stored/stored-edit.ts";
 import { storeSubmission } from "../../base/stored/stored-submission.ts";
 import { forbidden } from "../../base/identity/caller.ts";
@@ -116,7 +116,6 @@ export function procedureOptions(
     policy: "all-or-nothing",
     includeDrift: "leave",
     ...permissionsOf(permissions, zone),
-    earlyFormat: undefined,
   };
 }
 
@@ -161,7 +160,11 @@ export async function followProcedure(
   const { plan } = view.plan;
   const request = await requestOf(store, view.plan);
   const run = await readRun(store, view);
-  const options = procedureOptions(submitter.options, context.timeZone);
+  const options: PlanOptions = {
+    ...procedureOptions(submitter.options, context.timeZone),
+    ...keptStateCheck(submitter.options, submitter.follows),
+    ...(submitter.follows.kind === "revert" && { stateCheck: "way-back" }),
+  };
   if (run === undefined) return startProcedure(context, request, { ...submitter, options });
   const unknown = [...effectsOf(run).values()].find(({ state }) => state === "unknown");
   const isRevert = submitter.follows.kind === "revert";

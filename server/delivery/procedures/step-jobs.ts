@@ -15,6 +15,8 @@ type Change = Extract<RequestedStep, { readonly kind: "change" | "revert" }>;
 /** Gives the plan that made, or will make, the change of a step of the round. */
 type PlanOf = (index: number) => string;
 
+const WAY_BACK = { stateCheck: "way-back" } as const;
+
 export function isChange(step: RequestedStep | undefined): step is Change {
   return step?.kind === "change" || step?.kind === "revert";
 }
@@ -39,13 +41,30 @@ export function forwardJob(submitted: Submitted, place: StepPlace, plan: string,
   // The checks of the whole procedure must not keep a drain in place.
   const isUndo = step.kind === "revert" || step.revertsPlan !== undefined;
   const checks = [...((isUndo ? undefined : submitted.options.checks) ?? []), ...(step.checks ?? [])];
-  return { plan, name, submission, options: stepOptions(submitted, name, checks) };
+  const stated = (field: "expectLoss" | "expectGain"): readonly string[] | undefined => {
+    const all = new Set([...((isUndo ? undefined : submitted.options[field]) ?? []), ...(step[field] ?? [])]);
+    return all.size === 0 ? undefined : [...all].sort();
+  };
+  const { steps = [] } = submitted.request.rounds[place.round] ?? {};
+  const isDrain = steps.some((each) => each.kind === "revert" && each.reverts === place.index);
+  return {
+    plan,
+    name,
+    submission,
+    options: {
+      ...stepOptions(submitted, name, checks),
+      expectLoss: stated("expectLoss"),
+      expectGain: stated("expectGain"),
+      ...(isDrain && { isDrain }),
+      ...(isUndo && WAY_BACK),
+    },
+  };
 }
 
 export function backJob(submitted: Submitted, place: StepPlace, plan: string, planOf: PlanOf): StepJob {
   const name = `the way back of ${changeAt(submitted, place).name}`;
   const submission = { kind: "revert", plan: planOf(place.index) } as const;
-  return { plan, name, submission, options: stepOptions(submitted, name, []) };
+  return { plan, name, submission, options: { ...stepOptions(submitted, name, []), ...WAY_BACK } };
 }
 
 function changeAt(
@@ -63,6 +82,8 @@ function stepOptions({ request, options }: Submitted, name: string, checks: Plan
   return {
     ...options,
     window: undefined,
+    expectLoss: undefined,
+    expectGain: undefined,
     title: `${request.name}: ${name}`,
     checks: checks.length === 0 ? undefined : checks,
   };

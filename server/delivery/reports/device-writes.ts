@@ -3,6 +3,7 @@ import type { ReportOutcome } from "../../../analysis/changes/change-report.ts";
 import { type DeviceOutcomeKind, PlanState } from "../../../contract/plan-state.ts";
 import type { TransactionRecord } from "../../../contract/transaction-record.ts";
 import type { OutcomeView } from "../../../graph/reads.ts";
+import type { WriteAtRisk } from "../../../plan/lifecycle/change.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 
 /** What one run of a plan did to one device. */
@@ -48,6 +49,16 @@ export function deviceWrites(
     else if (corrects(write, earlier)) writes.set(key, { ...write, time: earlier.time });
   }
   return [...writes.values()];
+}
+
+/** A write counts as applied only once it is saved. A later rollback has an out-of-band row of its own. */
+export function withRisks(writes: readonly DeviceWrite[], risks: readonly WriteAtRisk[]): readonly DeviceWrite[] {
+  const byWrite = new Map(risks.filter(({ waits }) => !waits).map((each) => [`${each.plan} ${each.device}`, each]));
+  return writes.map((write) => {
+    const risk = write.outcome === "applied" ? byWrite.get(`${write.plan} ${write.device}`) : undefined;
+    if (risk === undefined) return write;
+    return { ...write, outcome: risk.isLost ? write.outcome : "not-saved", message: risk.message };
+  });
 }
 
 function corrects(later: DeviceWrite, earlier: DeviceWrite): boolean {

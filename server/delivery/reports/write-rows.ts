@@ -1,4 +1,5 @@
 /** The rows of the change report for the writes of plans. Only plans that may have run in the period are read. */
+import { isVerified } from "../../../contract/decision-source.ts";
 import type { ReportRow } from "../../../analysis/changes/change-report.ts";
 import { batches } from "../../../graph/database/batches.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
@@ -13,7 +14,15 @@ import { inGroups } from "../../base/in-groups.ts";
 import { planCredit } from "../../base/stored/plan-credit.ts";
 import { changesDevice } from "../../base/stored/plan-scope.ts";
 import { planContents, revisionBody, unlessPruned } from "../../base/stored/stored-plan.ts";
-import { type DeviceWrite, type WriteGroup, detailLine, deviceWrites, groupWrites } from "./device-writes.ts";
+import {
+  type DeviceWrite,
+  type WriteGroup,
+  detailLine,
+  deviceWrites,
+  groupWrites,
+  withRisks,
+} from "./device-writes.ts";
+import { writesAtRisk } from "../plans/lifecycle/writes-at-risk.ts";
 import { type Period, isWithin } from "./period.ts";
 
 export interface WriteSearch {
@@ -49,7 +58,8 @@ async function findWrites(store: GraphStore, { period, names }: WriteSearch): Pr
     await breathe();
     const plans = new Set(batch.map(({ plan }) => plan.plan));
     const transactions = open.filter(({ plan }) => plans.has(plan));
-    for (const write of deviceWrites(await store.outcomeHistory([...plans]), transactions))
+    const recorded = deviceWrites(await store.outcomeHistory([...plans]), transactions);
+    for (const write of withRisks(recorded, await writesAtRisk(store, plans)))
       if (names.has(write.device) && isWithin(period, write.time)) writes.push(write);
   }
   return writes;
@@ -72,12 +82,16 @@ async function rowOf(context: CacheContext, group: WriteGroup, names: WriteSearc
   const named = writes.map((write) => ({ ...write, device: names.get(write.device) ?? write.device }));
   named.sort((a, b) => compareNames(a.device, b.device));
   const { comment, commit, ...credit } = await planCredit(context, view.plan);
+  const unverified = (await context.store.approvals(plan)).flatMap((each) =>
+    each.kind === "approval" && !isVerified(each) ? each.approver : [],
+  );
   return {
     time: new Date(time).toISOString(),
     devices: named.map(({ device }) => device),
     outcome: accepts ? "accepted" : outcome,
     detail: detailOf(named),
     ...credit,
+    ...(unverified.length > 0 && { unverified }),
     ticket: comment,
     plan,
     commit: commit?.id,

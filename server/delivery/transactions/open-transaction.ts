@@ -13,13 +13,20 @@ import type { PlanView } from "../../../graph/reads.ts";
 import type { LegacyTransaction } from "../../../graph/transactions/legacy-locks.ts";
 import { longestTiming } from "../../../plan/documents/health-check.ts";
 import type { PlanSection } from "../../../plan/documents/plan-document.ts";
+import { isPrefixStatement } from "../../../plan/state/stated-losses.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
 import { contentsOf } from "./record-outcomes.ts";
 import { entriesFor } from "../../../graph/documents/shared-documents.ts";
+import { planContents } from "../../base/stored/stored-plan.ts";
 import { storedSection } from "../../base/stored/plan-document.ts";
 import { updateIfPossible } from "../../inventory/dialects/update-dialect.ts";
 import { sectionsInUse } from "../../inventory/dialects/present-section.ts";
-import { type OpenedDevice, withStateReports } from "../../intent/state/state-subjects.ts";
+import {
+  type OpenedDevice,
+  type PlanTerms,
+  earlierOutcomes,
+  withStateReports,
+} from "../../intent/state/state-subjects.ts";
 
 export function participantOf(progress: DeviceProgress): Participant {
   const { device, reference, commitClass, operations, health, stateTiming, stateReport, witnessReports } = progress;
@@ -28,6 +35,7 @@ export function participantOf(progress: DeviceProgress): Participant {
     name: each.name,
     checked: each.checked,
     prefixes: each.prefixes,
+    isDefault: each.isDefault,
   }));
   return {
     device,
@@ -40,6 +48,10 @@ export function participantOf(progress: DeviceProgress): Participant {
       checksState: stateReport?.checked,
       statePrefixes: stateReport?.prefixes,
       witnesses,
+      ...(stateReport?.reach && { hasReach: true as const }),
+      ...(stateReport?.expectLoss?.every(isPrefixStatement) === false && {
+        sharesLosses: true as const,
+      }),
     }),
     timeouts: reference.timeouts,
     site: reference.site,
@@ -103,9 +115,10 @@ async function openTransaction(
   const opened: OpenedDevice[] = [];
   for (const target of await sectionsInUse(context, targets)) {
     const { device, section, operations } = target;
-    const { write, checks, state, impact, deletedPrefixes } = await storedSection(context.store, section);
+    const { write, checks, state, takesDown, deletedPrefixes } = await storedSection(context.store, section);
     const reference = await context.referenceOf(await context.device(device));
     const commitClass = write?.commitClass ?? "two-phase";
+    const baseline = checks && (await earlierOutcomes(context.store, input.plan)).get(device)?.baseline;
     const progress: DeviceProgress = {
       device,
       section,
@@ -113,13 +126,14 @@ async function openTransaction(
       reference,
       commitClass,
       ...(checks && { health: longestTiming(checks) }),
+      ...(baseline !== undefined && { baseline }),
       state: "intended",
       commits: 0,
       ...known?.(target),
     };
     opened.push({
       progress,
-      impact,
+      ...(takesDown && { takesDown }),
       ...(checks && { checks }),
       ...(state && { state }),
       ...(deletedPrefixes && { deletedPrefixes }),
@@ -128,7 +142,7 @@ async function openTransaction(
   // Neither a device test nor recovery compares state.
   const all =
     input.test === undefined && known === undefined
-      ? await withStateReports(context.store, input.plan, opened)
+      ? await withStateReports(context.store, input.plan, opened, await planTerms(context, input))
       : opened.map(({ progress }) => progress);
   const devices = Object.fromEntries(all.map((progress) => [progress.device, progress]));
   const decided = known === undefined ? undefined : await context.store.decision(input.transaction);
@@ -139,6 +153,14 @@ async function openTransaction(
     openedAfter: context.store.journal.last.n,
     ...(decided && { decision: decided.value }),
   });
+}
+
+async function planTerms({ store }: ServerContext, { plan, timing }: ApplyTransactionInput): Promise<PlanTerms> {
+  const view = await store.plan(plan);
+  const { options, neighborhood } = view === undefined ? {} : await planContents(store, view.plan);
+  const decisionMs = timing.confirmWindowMs - timing.reserveMs;
+  const { expectLoss, expectGain } = options ?? {};
+  return { expectLoss, expectGain, ...(neighborhood && { neighborhood }), decisionMs };
 }
 
 /** Opens a transaction whose workflow ended without having opened it, so that recovery can finish it. */

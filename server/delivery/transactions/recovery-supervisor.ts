@@ -61,6 +61,8 @@ async function startRecovery(
 ): Promise<void> {
   const { store } = context;
   const { transaction, plan, timing } = listed;
+  // The original server may still run a transaction from the backup. One that this server began cannot wait.
+  if (store.losses.isPaused && Object.values(listed.devices).some(({ lost }) => lost !== undefined)) return;
   if (!needsRecovery(listed) || (await hasWorkflow(listed, isRunning))) return;
   await requireInterrupted(store, temporal, transaction);
   // `closeFinished` releases a removed device first, so that it is not contacted.

@@ -18,6 +18,7 @@ import { storedSubmission } from "../../base/stored/stored-submission.ts";
 import { recordFiles } from "../commits/record-files.ts";
 import { changedDevices } from "../../inventory/transactions/unfinished-plans.ts";
 import { commitWritten } from "./commit-written.ts";
+import { recordDroppedWaits } from "../plans/lifecycle/waiting-writes.ts";
 import { objections } from "../plans/objections.ts";
 import { presentBody } from "../../inventory/dialects/present-body.ts";
 import { recordSingleFiles } from "../commits/single-files.ts";
@@ -71,6 +72,8 @@ export async function commitBody(context: ServerContext, request: BodyCommit): P
     const { revision } = await (request.isWritten
       ? commitWritten(context.store, entry)
       : context.store.commitRevision(entry));
+    const isUndo = submission?.kind === "revert" || submission?.kind === "rollback";
+    await recordDroppedWaits(context.store, { body, revision, isUndo });
     if (commit !== undefined) await recordApplied(context.store, commit, revision);
     const unsent = cause.kind === "record" ? { revision, devices: changedDevices(body) } : undefined;
     await recordFiles(context, submission, { unsent, leftOut });

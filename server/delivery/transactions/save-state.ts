@@ -8,26 +8,38 @@
  */
 import type { SaveResult } from "../../../contract/transaction-record.ts";
 import type { DeviceLock, SaveReport } from "../../../contract/activities/transaction.ts";
+import { PlanState } from "../../../contract/plan-state.ts";
+import { deviceOfPlan, endFact, recordFact } from "../../../graph/plans/plan-facts.ts";
+import { writeFacts } from "../../../graph/plans/write-facts.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { OpenDevice } from "../../../graph/transactions/transaction-journal.ts";
 import { clearCondition, setCondition } from "../../inventory/transactions/device-conditions.ts";
 import { mayKeepWrite } from "../../inventory/transactions/device-progress.ts";
+
+/** The audit action for a plan whose last device was saved after the plan had ended. */
+export const PLAN_SAVED = "plan.saved";
 
 const NOT_SAVED = "NotSaved";
 const UNFINISHED = "Unfinished";
 const SAVE_UNANSWERED = "SaveUnanswered";
 const IN_PROGRESS = "InProgress";
 const WORKER_LOST = "WorkerLost";
-const SAVE_REASONS = { failed: "SaveFailed", disabled: "SavingDisabled", unsupported: "SavingUnsupported" } as const;
+const SAVE_REASONS = {
+  failed: "SaveFailed",
+  withheld: "SaveWithheld",
+  disabled: "SavingDisabled",
+  unsupported: "SavingUnsupported",
+} as const;
 
 async function recordSaving(store: GraphStore, device: string, result: SaveResult): Promise<void> {
-  if (result.kind === "saved")
+  if (result.kind === "saved") {
+    await endUnsavedWrites(store, device);
     await clearCondition(store, device, {
       type: NOT_SAVED,
       reason: "Saved",
       message: "the running configuration was saved",
     });
-  else
+  } else
     await setCondition(store, device, {
       type: NOT_SAVED,
       status: "true",
@@ -36,11 +48,28 @@ async function recordSaving(store: GraphStore, device: string, result: SaveResul
     });
 }
 
+/** A save covers every earlier write to the device. */
+async function endUnsavedWrites(store: GraphStore, device: string): Promise<void> {
+  const ended = (await writeFacts(store, "Unsaved")).filter((each) => each.device === device);
+  for (const { plan } of ended) {
+    await endFact(store, deviceOfPlan(plan, device), "Unsaved");
+    const isLast = !(await writeFacts(store, "Unsaved")).some((each) => each.plan === plan);
+    if (isLast && (await store.plan(plan))?.state === PlanState.applied)
+      await store.audit.record({ action: PLAN_SAVED, result: "ok", subject: plan });
+  }
+}
+
 /** Records the result of a transaction's save, or that it left a write on the device and never came to save it. */
 export async function recordSaveState(store: GraphStore, { record: header, progress }: OpenDevice): Promise<void> {
   const { device, state, outcome, saving, savesByCommit, reference } = progress;
   await recordLostSavers(store, progress);
-  if (outcome?.kind === "applied" && saving !== undefined) return recordSaving(store, device, saving);
+  if (outcome?.kind === "applied" && saving !== undefined) {
+    await recordSaving(store, device, saving);
+    // With the other results, the review has said that the change is not saved.
+    if (saving.kind === "failed" || saving.kind === "withheld")
+      await recordFact(store, deviceOfPlan(header.plan, device), "Unsaved", saving.message);
+    return;
+  }
   if (state === "intended") return;
   const present = await store.condition({ kind: "device", id: device }, NOT_SAVED);
   const isOwn = progress.markedUnsaved === true && present?.reason === UNFINISHED;
@@ -52,8 +81,14 @@ export async function recordSaveState(store: GraphStore, { record: header, progr
   await setCondition(store, device, { type: NOT_SAVED, status: "true", reason: UNFINISHED, message });
 }
 
-export async function hasFailedSave(store: GraphStore, id: string): Promise<boolean> {
-  return (await store.condition({ kind: "device", id }, NOT_SAVED))?.reason === SAVE_REASONS.failed;
+/** Undefined if all of Tenure's writes to the device are saved. `hasFailed`: another attempt may succeed. */
+export async function unsavedState(
+  store: GraphStore,
+  id: string,
+): Promise<{ readonly message: string; readonly hasFailed: boolean } | undefined> {
+  const condition = await store.condition({ kind: "device", id }, NOT_SAVED);
+  if (condition?.status !== "true") return undefined;
+  return { message: condition.message, hasFailed: condition.reason === SAVE_REASONS.failed };
 }
 
 /** Before a save outside a transaction. It holds the device's lock, so a save that is still open is a lost worker's. */
@@ -78,6 +113,8 @@ export async function recordSaveEnd(store: GraphStore, { device, result, started
   const isAcknowledged = startedBy === "user" && result.kind === "saved";
   if (isOwn || isAcknowledged)
     await clearCondition(store, device, { type: SAVE_UNANSWERED, reason: "Answered", message: "no save is open" });
+  // A refusal to save drift leaves no write of Tenure unsaved.
+  if (startedBy === "user" && result.kind === "withheld" && (await unsavedState(store, device)) === undefined) return;
   await recordSaving(store, device, result);
 }
 

@@ -2,7 +2,7 @@
 import type { TransactionControl } from "../../../contract/activities/transaction.ts";
 import { isRecoverable } from "../../inventory/transactions/device-progress.ts";
 import { GRAPH_PATIENCE_MS } from "./fence.ts";
-import { hasFailedSave, recordSaveEnd, recordSaveStart } from "./save-state.ts";
+import { recordSaveEnd, recordSaveStart, unsavedState } from "./save-state.ts";
 import { INTERRUPTED, transactionResult } from "./transaction-result.ts";
 import { RefusedError } from "../../base/refused-error.ts";
 import { checkBase, checkRevision } from "./check-base.ts";
@@ -47,7 +47,7 @@ export function transactionSteps(
     recordSaving: (report) => recordSaveEnd(store, report),
 
     async deviceToSave({ device, mode }) {
-      if (mode === "retry" && !(await hasFailedSave(store, device))) return undefined;
+      if (mode === "retry" && (await unsavedState(store, device))?.hasFailed !== true) return undefined;
       const record = await context.device(device);
       const refusal =
         record.state === "managed" ? await quarantineOf(store, device) : `${record.name} is ${record.state}`;

@@ -1,24 +1,32 @@
-/** An agent's replies go to a model, so they also omit the secrets that are stored in clear text. */
+/** Hides the secrets that are stored in clear text. An agent's replies go to a model, so they omit more. */
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import { getOrCreate } from "../../../model/grouped.ts";
 import { localName } from "../../../model/path.ts";
 import { isSecretName } from "../../../plan/device/secrets/possible-secrets.ts";
+import { REDACTED } from "../../../services/compile/secret-parameters.ts";
 import { documentsOf } from "../../../services/instance-details.ts";
 import type { InstanceContent } from "../../../services/ownership/instance-differences.ts";
 import { clearSecrets, withoutSecrets } from "../../../services/review/clear-secrets.ts";
 import type { SecretTest } from "../../../plan/device/secrets/secret-walk.ts";
-import { hideSecrets, mapScalars } from "../../../services/review/parameter-secrets.ts";
+import { hideNamed, hideSecrets, mapScalars } from "../../../services/review/parameter-secrets.ts";
 import { member } from "../../../services/review/stored-json.ts";
 import { entriesOf } from "../../../services/discovery/document-text.ts";
 import type { CacheKind } from "../../base/caches.ts";
 import { readHeader, readSection } from "../../base/stored/plan-document.ts";
 import { revisionBody, unlessPruned } from "../../base/stored/stored-plan.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
-import { withSecretTest } from "../../intent/services/hidden-literals.ts";
-import { hiddenParameters } from "../../intent/services/hidden-parameters.ts";
+import { storedSecretsIn, withSecretTest } from "../../intent/services/hidden-literals.ts";
+import { hadClearSecrets } from "../../inventory/secrets/exposed-secrets.ts";
+import {
+  type HiddenParameters,
+  hiddenParameters,
+  redactedParameters,
+} from "../../intent/services/hidden-parameters.ts";
 
 /** The parameters of the route. */
 export interface Subject {
+  /** Its pattern. */
+  readonly route?: string | undefined;
   readonly plan?: string;
   readonly service?: string;
 }
@@ -27,6 +35,17 @@ const PLAN_SECRETS: CacheKind<readonly string[]> = {
   name: "plan-secrets",
   bytes: (secrets) => 200 + 2 * secrets.join().length,
 };
+
+export async function shownReply(
+  context: ServerContext,
+  isAgent: boolean,
+  reply: unknown,
+  subject: Subject,
+): Promise<unknown> {
+  if (isAgent) return redactedReply(context, reply, subject);
+  if (subject.route?.startsWith("/internal/")) return reply;
+  return (await hadClearSecrets(context.store)) ? withoutStoredSecrets(context, reply, subject) : reply;
+}
 
 /** Titles, rows and warnings are sentences, so their secrets are looked up in the plan or service that they describe. */
 export async function redactedReply(context: ServerContext, reply: unknown, subject: Subject): Promise<unknown> {
@@ -46,6 +65,26 @@ export async function redactedReply(context: ServerContext, reply: unknown, subj
   return withoutSecrets(reply, secrets.flat());
 }
 
+/** Their replies quote the values of data nodes, from any revision. */
+const QUOTING_ROUTES = /^\/v1\/(?:diff$|services|plans\/:plan|devices\/:device\/(?:blame|history|tree|impact)$)/u;
+
+/** Without the values that were stored before a secret rule covered them. Any reply may have the title of a plan. */
+async function withoutStoredSecrets(context: ServerContext, reply: unknown, subject: Subject): Promise<unknown> {
+  const ofPlan = async (id: string, sections: number): Promise<readonly string[]> => {
+    const plan = (await context.store.plan(id))?.plan;
+    const read =
+      plan &&
+      context.caches.load(PLAN_SECRETS, `${id}/${sections}/stored`, () => planSecrets(context, plan, sections, STORED));
+    return (read && (await unlessPruned(read))) ?? [];
+  };
+  const inTitles: (readonly string[])[] = [];
+  for (const id of new Set(planIds(reply))) inTitles.push(await ofPlan(id, 1));
+  const titled = withoutSecrets(reply, inTitles.flat(), (name) => name === "title" || name === "why");
+  if (!QUOTING_ROUTES.test(subject.route ?? "")) return titled;
+  const own = subject.plan === undefined ? [] : await ofPlan(subject.plan, Infinity);
+  return withoutSecrets(titled, [...(await storedSecretsIn(context, reply)), ...own]);
+}
+
 function planIds(json: unknown): readonly string[] {
   return entriesOf(json).flatMap(([name, each]) =>
     name === "plan" && typeof each === "string" ? each : planIds(each),
@@ -61,7 +100,24 @@ function secretsIn(context: ServerContext, json: unknown): Promise<readonly stri
   });
 }
 
-async function planSecrets(context: ServerContext, plan: PlanRecord, sections: number): Promise<readonly string[]> {
+/** How secrets are found in data nodes and in parameters. */
+interface Finders {
+  readonly inNodes: typeof secretsIn;
+  readonly inParameters: (context: ServerContext, uses: readonly Use[]) => Promise<readonly string[]>;
+}
+
+const SUSPECTED: Finders = { inNodes: secretsIn, inParameters: parameterSecrets };
+const STORED: Finders = {
+  inNodes: storedSecretsIn,
+  inParameters: async (context, uses) => literalsOf(await redactedParameters(context, true), hideNamed, uses),
+};
+
+async function planSecrets(
+  context: ServerContext,
+  plan: PlanRecord,
+  sections: number,
+  { inNodes, inParameters } = SUSPECTED,
+): Promise<readonly string[]> {
   const { store } = context;
   const header = await readHeader(store, plan.digest);
   const documents: unknown[] = [header];
@@ -77,17 +133,29 @@ async function planSecrets(context: ServerContext, plan: PlanRecord, sections: n
     if (stored !== undefined) uses.push([stored, before?.parameters]);
     if (write.kind === "put") uses.push([write, [before?.parameters, after?.parameters]]);
   }
-  return [...(await secretsIn(context, documents)), ...(await parameterSecrets(context, uses))];
+  return [...(await inNodes(context, documents)), ...(await inParameters(context, uses))];
 }
 
 type Use = readonly [instance: InstanceContent, parameters: unknown];
 
 async function parameterSecrets(context: ServerContext, uses: readonly Use[]): Promise<readonly string[]> {
-  const hidden = await hiddenParameters(context);
+  return literalsOf(await hiddenParameters(context), hideSecrets, uses);
+}
+
+async function literalsOf(
+  hidden: HiddenParameters,
+  hide: typeof hideSecrets,
+  uses: readonly Use[],
+): Promise<readonly string[]> {
   const found: string[] = [];
   for (const [instance, parameters] of uses) {
-    const { secrets } = hideSecrets(parameters, await hidden(documentsOf(instance), instance.targets));
-    mapScalars(secrets, (value) => typeof value === "string" && found.push(value));
+    const { secrets } = hide(parameters, await hidden(documentsOf(instance), instance.targets));
+    mapScalars(secrets, (value) => isDistinct(value) && found.push(String(value)));
   }
   return found;
+}
+
+/** A small number is too common a word to hide wherever it occurs, and `(redacted)` hides one already. */
+function isDistinct(value: unknown): boolean {
+  return typeof value === "number" ? value >= 100_000 : typeof value === "string" && value !== REDACTED;
 }

@@ -27,9 +27,21 @@ export async function changeDigest(context: PartsContext, plan: JobPlan, permiss
 
 /** What a `Showing` keeps of a plan. `reads` outlasts the plan's documents. */
 export async function shownChange(context: PartsContext, plan: JobPlan, { permissions }: CiJob): Promise<ShownChange> {
-  const { devices } = await partsOf(context, plan);
+  const { devices, losses } = await partsOf(context, plan);
   const reads = jsonDigest(Object.fromEntries([...devices].map(([id, { read }]) => [id, read])));
-  return { header: plan.header, contents: plan.contents, permissions: permissions?.digest ?? "", reads };
+  return {
+    header: plan.header,
+    contents: plan.contents,
+    permissions: permissions?.digest ?? "",
+    reads,
+    ...(losses && { losses: jsonDigest(losses.toSorted()) }),
+  };
+}
+
+/** Compares what the change digest leaves out, because an outage would alter it. */
+export function hasSameReads(shown: ShownChange | undefined, now: ShownChange | undefined): boolean {
+  if (shown === undefined) return true;
+  return shown.reads === now?.reads && (shown.losses ?? now.losses) === now.losses;
 }
 
 /** How the job's plan differs from one that the comment showed. Empty if it is the same change. */
@@ -40,13 +52,13 @@ export async function differencesFromShown(
   plan: JobPlan & { readonly digest: string },
 ): Promise<readonly string[]> {
   const own = await shownChange(context, plan, job);
-  if (showing.digest === plan.digest && (showing.change?.reads ?? own.reads) === own.reads) return [];
+  if (showing.digest === plan.digest && hasSameReads(showing.change, own)) return [];
   const shown = showing.change ?? previewOf(context, showing);
   const parts = shown && (await unlessPruned(partsOf(context, shown)));
   if (shown === undefined || parts === undefined) return ["the reviewed plan is no longer stored, so review it again"];
   return [
     ...(shown.permissions === own.permissions ? [] : ["it has other options"]),
-    ...(await explainedDifferences(context.store, parts, await partsOf(context, plan))),
+    ...(await explainedDifferences(context, parts, await partsOf(context, plan))),
   ];
 }
 

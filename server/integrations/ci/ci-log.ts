@@ -6,7 +6,6 @@ import type { CommitLink } from "../../../contract/commit.ts";
 import { type FoldedLog, openFoldedLog } from "../../../graph/disk/folded-log.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { Showing } from "./count-reviews.ts";
-import type { PlanReader } from "../../../contract/plan-reader.ts";
 import type { Reason } from "../../../plan/review/reason.ts";
 import { type Expiring, expiringLog } from "../../../graph/clock/expiring-log.ts";
 import type { StatedWindow } from "./terms/read-terms.ts";
@@ -24,7 +23,6 @@ export interface CiJob {
   readonly createdAfter?: number;
   /** Absent if the job was refused at once. */
   readonly submission?: string | undefined;
-  readonly earlyFormat?: PlanReader["earlyFormat"];
   /** Digest of its files and options. */
   readonly input?: string | undefined;
   /** Digest of the options that a plan's header lacks, and their description. */
@@ -94,6 +92,7 @@ export interface CiJob {
   readonly outdatedReasons?: readonly Reason[] | undefined;
   readonly late?: CiJobView["late"];
   readonly unsent?: CiJobView["unsent"];
+  readonly unsaved?: CiJobView["unsaved"];
   readonly incomplete?: CiJobView["incomplete"];
   readonly sentBy?: CiJobView["sentBy"];
   readonly awaitedWindow?: string | undefined;

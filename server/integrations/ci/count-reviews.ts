@@ -6,6 +6,8 @@ import type { PullRequest, Review } from "../../base/forges/forge.ts";
 export interface ShownChange extends Readonly<Record<"header" | "permissions" | "reads", string>> {
   /** Releases up to 0.26 omit it. */
   readonly contents?: string | undefined;
+  /** Of its expected losses. Absent if it has no check that could have any, as in releases up to 0.30. */
+  readonly losses?: string | undefined;
 }
 
 /** One text of the comment. */

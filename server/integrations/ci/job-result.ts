@@ -2,6 +2,7 @@
 import { shortCommit } from "../../../contract/commit.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { type ChangeServiceResult, workflowId } from "../../../contract/workflows.ts";
+import { recordFact } from "../../../graph/plans/plan-facts.ts";
 import { supersededText } from "../../delivery/commits/superseded.ts";
 import type { Review } from "../../base/forges/forge.ts";
 import { planOfSubmission } from "../../base/new-id.ts";
@@ -11,7 +12,7 @@ import { RequestError, failureBody } from "../../base/request-error.ts";
 import { changeDigest } from "./change-digest.ts";
 import type { CiContext } from "./ci-context.ts";
 import { type CiJob, type JobPlan, type JobResult, pullRecord, saveJob, savePull } from "./ci-log.ts";
-import { notCounted } from "./count-reviews.ts";
+import { notCounted, reviewedShowings } from "./count-reviews.ts";
 import { changesSincePreview } from "./previews/outdated.ts";
 import { changesText } from "./report-text.ts";
 import { readReviews } from "./reviews/read-reviews.ts";
@@ -100,6 +101,8 @@ async function approveByReviews(context: CiContext, job: CiJob, opened: OpenedPl
     if (!(await isWaiting())) break;
     // Before the approval, so that a crash cannot make it usable twice.
     await savePull(log, { ...record, usedBy: opened.plan });
+    const [shown] = reviewedShowings(record.shown, [review]);
+    if (shown?.change !== undefined) await recordFact(store, opened.plan, "ReviewedAs", shown.change.header);
     const refusal = await approve(context, job, { ...opened, user, review });
     if (refusal !== undefined) notes.push(notCounted(review, refusal));
   }

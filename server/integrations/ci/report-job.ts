@@ -104,13 +104,14 @@ async function reportOutcome(
     ? undefined
     : await publish(context, job, keepsComment ? { statuses } : { text, statuses });
   const window = view.state === PlanState.applying ? facts.waitsFor : undefined;
-  const { blockers, late, unsent, incomplete } = facts;
+  const { blockers, late, unsent, unsaved, incomplete } = facts;
   return {
     comment,
     reported,
     blockers,
     late,
     unsent,
+    unsaved,
     incomplete,
     sentBy,
     awaitedWindow: window,
@@ -119,20 +120,27 @@ async function reportOutcome(
   };
 }
 
-/** In an open pull request, an incomplete plan is one of the reasons not to merge. */
+/**
+ * In an open pull request, an incomplete plan is one of the reasons not to merge. A waiting resource is none: the pull
+ * request that supplies its configuration may have to wait for this merge.
+ */
 async function beforeMerge(
   context: CiContext,
   job: CiJob,
   view: PlanView,
-  { incomplete, ...delivery }: Delivery,
+  { incomplete, onlyWaits, unsaved, ...delivery }: Delivery,
 ): Promise<Pick<PlanFacts, "blockers" | keyof Delivery>> {
   const [blocker = incomplete] = await mergeBlockers(context, job, view.latest.revision);
-  return { ...delivery, blockers: blocker === undefined ? undefined : [blocker] };
+  return {
+    ...delivery,
+    unsaved: onlyWaits ? undefined : unsaved,
+    blockers: blocker === undefined ? undefined : [blocker],
+  };
 }
 
 /** Whether the report of a merged commit can no longer change. `isExpected`: a later plan may still send its change. */
-function isSettled({ state, late, incomplete, superseded, sentBy }: PlanFacts, isExpected = false): boolean {
-  if (state === PlanState.applied) return late === undefined && incomplete === undefined;
+function isSettled({ state, late, unsaved, incomplete, superseded, sentBy }: PlanFacts, isExpected = false): boolean {
+  if (state === PlanState.applied) return (late ?? unsaved ?? incomplete) === undefined;
   return sentBy !== undefined || (superseded !== undefined && !isExpected);
 }
 

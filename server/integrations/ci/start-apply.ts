@@ -80,7 +80,6 @@ export async function startApply(context: CiContext, request: CiApplyRequest, ac
     notes: obstacle === undefined ? authored.notes : [`No review counts: ${obstacle}.`],
     needsManualApproval: obstacle !== undefined || undefined,
     isRepeat,
-    earlyFormat: request.earlyFormat,
   };
   return submitJob(context, started, {
     content,

@@ -25,7 +25,7 @@ export async function startPreview(context: CiContext, request: CiPlanRequest, a
   if (request.head === undefined ? !contains(checkout, head) && checkout.shallow !== true : request.head !== head)
     throw conflict("ci-outdated", `this job is not for ${shortCommit(head)}, the head of ${name}`, "plan that commit");
   const link = commitLink(context, isMergeGroup ? checkout.id : head, pull);
-  const job = { ...newJob(context, "plan", directory, link), pipeline, isMergeGroup, earlyFormat: request.earlyFormat };
+  const job = { ...newJob(context, "plan", directory, link), pipeline, isMergeGroup };
   try {
     await publish(context, job, { statuses: [{ check: "plan", state: "pending", description: "Planning" }] });
   } catch (error) {

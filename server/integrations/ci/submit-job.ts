@@ -113,7 +113,7 @@ async function startJob(
   };
 }
 
-function putRequest(context: CiContext, { directory, kind, earlyFormat }: CiJob, content: CiContent): PutRequest {
+function putRequest(context: CiContext, { directory, kind }: CiJob, content: CiContent): PutRequest {
   const { files, skipped, options, allTargets, repair = false } = content;
   const outside = files.find(({ name }) => directory !== "." && !name.startsWith(`${directory}/`));
   if (outside !== undefined) throw badRequest(`${outside.name} is not in ${directory}`);
@@ -126,13 +126,12 @@ function putRequest(context: CiContext, { directory, kind, earlyFormat }: CiJob,
     prune: true,
     allTargets,
     repair,
-    earlyFormat,
   };
 }
 
 function permissionsOf(options: CiContent["options"], stated: CiJob["terms"]): CiJob["permissions"] {
   const { managementPath, unmatchedLines, allowDeleteUnmanaged = [], serviceChecks = "run", checks = [] } = options;
-  const { nextCredentials } = options;
+  const { nextCredentials, expectLoss, expectGain, noCheck, checkTiming } = options;
   return {
     digest: jsonDigest({
       managementPath,
@@ -141,6 +140,10 @@ function permissionsOf(options: CiContent["options"], stated: CiJob["terms"]): C
       serviceChecks,
       checks,
       nextCredentials,
+      expectLoss,
+      expectGain,
+      noCheck,
+      checkTiming,
       stated: stated?.digest,
     }),
     terms: [

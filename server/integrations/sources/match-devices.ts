@@ -64,10 +64,7 @@ export function matchDevices(input: MatchInput): Matches {
 
 function added(input: MatchInput, source: SourceDevice, binding: Binding, note: Note): readonly Match[] {
   const { newDevices } = input.settings;
-  const refusal =
-    newDevices === undefined
-      ? "the source has no newDevices setting"
-      : (contactRefusal(input, source) ?? protectedRefusal(input));
+  const refusal = settingsRefusal(input) ?? contactRefusal(input, source) ?? protectedRefusal(input);
   if (binding.isInactive) note("inactive", `not added: its status is ${source.status}`);
   else if (refusal !== undefined) note("not-added", `not added: ${refusal}`);
   if (binding.isInactive || refusal !== undefined || newDevices === undefined) return [];
@@ -122,6 +119,14 @@ function updated(
   const command = `tenure device set ${record.name} --address ${addressOf(source, record.port)}`;
   note("address", `keeps address ${record.host}: ${refusal}. To use NetBox's: ${command}`);
   return match;
+}
+
+/** A new device has no pinned key, so whatever answers at its address gets the credentials. */
+function settingsRefusal({ settings: { newDevices, networks } }: MatchInput): string | undefined {
+  if (newDevices === undefined) return "the source has no newDevices setting";
+  return networks === undefined
+    ? "the source has no networks setting. List your management prefixes there, and restart Tenure"
+    : undefined;
 }
 
 /** A new device may be a known one at another address, with labels that need less approval. */

@@ -3,10 +3,12 @@ import type { AuditEntry } from "../../../contract/api/identity/views.ts";
 import type { WebhookEvent, WebhookEventType } from "../../../contract/api/system/webhooks.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { clipped, counted } from "../../../plan/text/value-text.ts";
+import { PLAN_SAVED } from "../../delivery/transactions/save-state.ts";
 import type { PlanNews } from "./plan-news.ts";
 
 export const NEEDS_APPROVAL = "change.needs-approval";
 export const NEEDS_ATTENTION = "change.needs-attention";
+export const DROPPED = "change.dropped";
 
 export interface Announcement {
   readonly type: WebhookEventType;
@@ -21,6 +23,7 @@ export interface Announcement {
 const TYPES: Readonly<Record<string, WebhookEventType>> = {
   "plan.waiting": "plan.waiting",
   "plan.applied": "plan.applied",
+  [PLAN_SAVED]: "plan.applied",
   "plan.missed": "plan.failed",
   "plan.spoiled": "plan.spoiled",
   "plan.overdue": "plan.overdue",
@@ -36,14 +39,17 @@ const NAMED_IN_DATA = 20;
 export function planEventType({ action, result, record }: AuditEntry): WebhookEventType | undefined {
   if (action === NEEDS_APPROVAL) return "plan.waiting";
   if (action === NEEDS_ATTENTION) return "plan.spoiled";
-  if (record === undefined) return undefined;
+  if (action === DROPPED) return "plan.failed";
+  if (record === undefined && action !== PLAN_SAVED) return undefined;
   return TYPES[action] ?? (result === "failed" ? "plan.failed" : undefined);
 }
 
 /** Without `news`, the event only names the plan. */
 export function planAnnouncement(entry: AuditEntry, news: PlanNews | undefined): Announcement | undefined {
-  const type = planEventType(entry);
-  if (type === undefined) return undefined;
+  const recorded = planEventType(entry);
+  if (recorded === undefined) return undefined;
+  // PLAN_SAVED follows once the change is applied.
+  const type = recorded === "plan.applied" && news?.isAtRisk === true ? "plan.failed" : recorded;
   // If such a plan needs a person after all, NEEDS_APPROVAL follows.
   if (entry.action === "plan.waiting" && news?.expectsApprovals === true) return undefined;
   const { subject: plan = "" } = entry;
@@ -69,6 +75,8 @@ export function isForPeople(type: WebhookEvent["type"], news: PlanNews): boolean
       return status === "needs-attention";
     case "plan.failed":
       if (part === "late") return status === "needs-attention";
+      // `plan.spoiled` follows.
+      if (news.isAtRisk === true && status === "needs-attention") return false;
       // A stale plan is made again, or `plan.spoiled` follows.
       return part === undefined && state !== PlanState.stale;
     default:
@@ -98,8 +106,9 @@ function sentenceOf(type: WebhookEventType, news: PlanNews): string {
 }
 
 /** One step or one late device is not the whole change. */
-function appliedText(person: string, { part }: PlanNews): string {
+function appliedText(person: string, { part, status }: PlanNews): string {
   if (part === "step") return `A step of ${person}'s procedure is applied`;
+  if (part === undefined && status === "pending") return `${person}'s change is pending, because a resource waits`;
   return part === "late" ? `${person}'s change has reached another device` : `${person}'s change is applied`;
 }
 
@@ -135,6 +144,8 @@ function typeFields(type: WebhookEventType, entry: AuditEntry, news: PlanNews | 
       return { state: PlanState.waiting, digest: news?.digest ?? entry.digest, author: news?.author ?? entry.actor };
     case "plan.failed":
       if (action === "plan.missed") return { state: PlanState.waiting, reason: "window-missed" };
+      if (action === DROPPED) return { state: PlanState.partial, reason: "dropped" };
+      if (planEventType(entry) === "plan.applied") return { state: PlanState.applied, reason: "not-saved" };
       return { state: action.replace("plan.", ""), reason };
     case "procedure.waiting":
       return {};

@@ -36,6 +36,8 @@ export interface PlanNews extends Texts {
   readonly devices: readonly string[];
   /** `step`: of a procedure. `late`: for a device that was down. */
   readonly part?: "step" | "late" | undefined;
+  /** Its plan is applied, and a device may not keep the change. */
+  readonly isAtRisk?: boolean;
   readonly expectsApprovals: boolean;
   /** It replaces a plan that was still collecting approvals, so the approvers have been asked. */
   readonly isStillCollecting: boolean;
@@ -71,12 +73,16 @@ async function newsOf(context: RequestContext, view: PlanView, entry: AuditEntry
   // The plans that Tenure makes have titles of their own, which the reader has never seen.
   const requested = plan.isAutomatic || plan.step ? (await findPlan(store, change.id)).plan : plan;
   const subject = await planSubject(context, requested);
-  const cause = await causeOf(store, view, entry);
+  const { status, reason } = statusOf(change, situation);
+  const isAtRisk =
+    state === PlanState.applied && partOf(plan) === undefined && (change.atRisk ?? []).some(({ waits }) => !waits);
+  const cause = isAtRisk ? reason : await causeOf(store, view, entry);
   const texts = { title: shownTitle({ ...subject, commit: subject.commit?.link }), comment: subject.comment, cause };
   return {
     ...(await redacted(context, [plan, requested], texts)),
     change: change.id,
-    status: statusOf(change, situation).status,
+    status,
+    isAtRisk,
     state,
     digest: plan.digest,
     author: plan.author,

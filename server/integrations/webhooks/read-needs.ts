@@ -8,9 +8,7 @@ import { nextActions } from "../../../plan/lifecycle/next-actions.ts";
 import { statusOf } from "../../../plan/lifecycle/status.ts";
 import { planSubject } from "../../base/stored/plan-subject.ts";
 import { findPlan } from "../../delivery/plans/find-plan.ts";
-import { changeReader } from "../../delivery/plans/lifecycle/change-views.ts";
 import type { ObservedChange } from "../../delivery/plans/lifecycle/situation.ts";
-import { unfinishedChanges } from "../../delivery/plans/lifecycle/unfinished-changes.ts";
 import { uncoveredPlan } from "../../delivery/procedures/procedure-status.ts";
 import { readRun } from "../../delivery/procedures/run/procedure-run.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
@@ -30,9 +28,12 @@ export interface Need {
 /** The time for reading the reviews of a pull request from its Git host. */
 const REVIEWS_MS = 15_000;
 
-export async function readNeeds(context: RequestContext): Promise<readonly Need[]> {
+export async function readNeeds(
+  context: RequestContext,
+  unfinished: readonly ObservedChange[],
+): Promise<readonly Need[]> {
   const needs: Need[] = [];
-  for (const observed of await unfinishedChanges(context, changeReader(context))) {
+  for (const observed of unfinished) {
     needs.push(...attentionNeeds(observed));
     for (const view of await plansToApprove(context, observed)) needs.push(...(await approvalNeeds(context, view)));
   }

@@ -1,7 +1,10 @@
-/** Writes an audit entry, and so a webhook event, once for each change that comes to need a person. */
+/** Writes an audit entry, and so a webhook event, once for each change that comes to need a person, or is dropped. */
 import { join } from "node:path";
 import { type SavedValue, openSavedValue } from "../../../graph/disk/saved-value.ts";
+import { changeReader } from "../../delivery/plans/lifecycle/change-views.ts";
+import { unfinishedChanges } from "../../delivery/plans/lifecycle/unfinished-changes.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
+import { announceIfDropped, partialPlans } from "./dropped-changes.ts";
 import { NEEDS_APPROVAL, planEventType } from "./plan-event.ts";
 import { type Need, readNeeds } from "./read-needs.ts";
 import type { RunningWebhooks } from "./start-webhooks.ts";
@@ -9,6 +12,8 @@ import type { RunningWebhooks } from "./start-webhooks.ts";
 /** A stored format. It has no list while the server has no webhook. */
 interface Announced {
   readonly needs?: readonly string[];
+  /** The partial plans of the last look. */
+  readonly partial?: readonly string[];
 }
 
 /** A status also changes with the clock. */
@@ -42,11 +47,13 @@ class NeedAnnouncer {
   #seenOnce: ReadonlyMap<string, number> = new Map();
   #last: { readonly auditEnd: number; readonly position: string; readonly time: number } | undefined;
   #isSettled = false;
+  #partial: readonly string[];
 
   constructor(context: RequestContext, saved: SavedValue<Announced>) {
     this.#context = context;
     this.#saved = saved;
     this.#announced = saved.found.needs && new Set(saved.found.needs);
+    this.#partial = saved.found.partial ?? [];
   }
 
   async look(): Promise<void> {
@@ -56,7 +63,11 @@ class NeedAnnouncer {
     const isSame = position === this.#last?.position && Math.abs(time - this.#last.time) < IDLE_MS;
     if (isSame && this.#isSettled) return;
     const auditEnd = await store.audit.catchUp();
-    await this.#announceNew(await readNeeds(this.#context), this.#last?.auditEnd ?? auditEnd);
+    const unfinished = await unfinishedChanges(this.#context, changeReader(this.#context));
+    const partial = new Set(partialPlans(unfinished));
+    for (const plan of this.#partial) if (!partial.has(plan)) await announceIfDropped(this.#context, plan);
+    this.#partial = [...partial];
+    await this.#announceNew(await readNeeds(this.#context, unfinished), this.#last?.auditEnd ?? auditEnd);
     this.#last = { auditEnd, position, time };
     // Readers see a record a moment after the journal has it, so each position gets a second look.
     this.#isSettled = isSame && this.#seenOnce.size === 0;
@@ -79,7 +90,7 @@ class NeedAnnouncer {
       announced.add(keyOf(need));
     }
     this.#seenOnce = seenOnce;
-    await this.#saved.save({ needs: [...announced] });
+    await this.#saved.save({ needs: [...announced], partial: this.#partial });
   }
 
   async #announce({ action, plan, cause, toldBy }: Need, since: number): Promise<void> {

@@ -97,8 +97,11 @@ export class WebhookQueue {
   async #messageOf(entry: AuditEntry): Promise<WebhookMessage | undefined> {
     const { events, format } = this.settings;
     const { publicUrl, readNews } = this.#context;
-    const isWanted = (type: string | undefined): boolean => events.some((each) => each === type);
-    const news = isWanted(planEventType(entry)) ? await readNews?.(entry) : undefined;
+    const isWanted = (name: string | undefined): boolean => events.some((each) => each === name);
+    const type = planEventType(entry);
+    // An applied plan that is not saved is reported as a failure.
+    const mayBeWanted = isWanted(type) || (type === "plan.applied" && isWanted("plan.failed"));
+    const news = mayBeWanted ? await readNews?.(entry) : undefined;
     const event = webhookEvent(entry, publicUrl, news);
     if (event === undefined || !isWanted(event.type)) return undefined;
     if (format !== undefined && news !== undefined && !isForPeople(event.type, news)) return undefined;

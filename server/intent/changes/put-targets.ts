@@ -1,4 +1,5 @@
 /** The devices that the instances of a put target. */
+import { hasSecretRule } from "../../../plan/device/secrets/secret-rule.ts";
 import { FailureType } from "../../../contract/failure.ts";
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import type { GraphStore } from "../../../graph/store.ts";
@@ -7,7 +8,6 @@ import { type Diagnostic, type SourcePosition, sourceError } from "../../../mode
 import type { Target } from "../../../services/documents/targets.ts";
 import { Inventory } from "../../../services/inputs/inventory.ts";
 import type { Schema } from "../../../model/schema.ts";
-import { acceptsLiteral } from "../../../plan/device/secrets/secret-rule.ts";
 import { CompileBudget } from "../../../services/compile/compile-budget.ts";
 import type { DesiredState, DeviceId } from "../../../services/desired-state.ts";
 import { someOf } from "../../../services/documents/find-definition.ts";
@@ -126,8 +126,10 @@ export function targetFinder(
       metadata: record,
       schema,
       budget,
-      isSecret: (node) => context.isSecret(record, node),
-      acceptsLiteral: (node) => acceptsLiteral(context.quirksOf?.(record).secrets ?? [], node),
+      isSecret: (node, text) => context.isSecret(record, node, text),
+      // Stored services keep their literals. A put narrows this for the documents that it submits.
+      acceptsLiteral: () => true,
+      isGuessed: (node) => !hasSecretRule(context.profileOf?.(record).quirks.secrets ?? [], node),
       secrets: keeperOf(record.id),
       readRules: context.profileOf?.(record),
       desired: state.devices.get(record.id),

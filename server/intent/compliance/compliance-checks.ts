@@ -1,9 +1,10 @@
-/** The check of the present fleet, which the overview, the metrics and the webhook share. */
+/** The check of the last reads of all devices, which the overview, the metrics and the webhook share. */
 import { digestOf } from "../../../graph/canonical-json.ts";
-import { fleetAt } from "../queries/fleet-at.ts";
+import type { Fleet } from "../queries/fleet-at.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
 import { type FleetCheck, checkFleet } from "./check-fleet.ts";
 import { JudgedCache } from "./judged-cache.ts";
+import { readsStamp, recentReads } from "./recent-reads.ts";
 import { type StoredRule, storedRules } from "./stored-rules.ts";
 
 interface Inputs {
@@ -54,10 +55,8 @@ export class ComplianceChecks {
   async #after(earlier: Promise<unknown> | undefined, { revision, rules, time }: Inputs): Promise<FleetCheck> {
     await earlier?.catch(() => undefined);
     try {
-      const fleet =
-        rules.length === 0
-          ? { revision, devices: [] }
-          : await fleetAt(this.context, undefined, { revision }, { isPast: false });
+      const fleet: Fleet =
+        rules.length === 0 ? { revision, devices: [], isRunning: true } : await recentReads(this.context);
       return (this.#latest = await checkFleet(this.cache, { fleet, rules, time }));
     } catch (error) {
       this.#latest = undefined;
@@ -69,8 +68,9 @@ export class ComplianceChecks {
     const devices = rules.length === 0 ? [] : await this.context.store.devices();
     const expired = rules.flatMap(({ waivers }) => waivers.filter(({ until }) => until <= time)).length;
     const stamps = await this.cache.stamps(devices, revision);
+    const reads = rules.length === 0 ? "" : await readsStamp(this.context.store, devices);
     return digestOf(
-      JSON.stringify([revision, expired, devices.map(({ id, name, labels }) => [stamps.get(id), name, labels])]),
+      JSON.stringify([revision, expired, reads, devices.map(({ id, name, labels }) => [stamps.get(id), name, labels])]),
     );
   }
 }

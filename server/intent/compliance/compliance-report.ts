@@ -7,11 +7,12 @@ import { compareNames } from "../../../plan/review/device-ranges.ts";
 import { deviceViews } from "../../inventory/devices/device-views.ts";
 import { timeDoubt } from "../../inventory/history/revision-query.ts";
 import { type Fleet, fleetAt } from "../queries/fleet-at.ts";
-import { deviceReads, runningFleet } from "../queries/running-fleet.ts";
+import { deviceReads } from "../queries/running-fleet.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
 import { type CheckRequest, type FleetCheck, type RuleCheck, checkFleet, countsOf } from "./check-fleet.ts";
 import { JudgedCache } from "./judged-cache.ts";
 import type { ComplianceChecks } from "./compliance-checks.ts";
+import { recentReads } from "./recent-reads.ts";
 import { resultViews } from "./result-views.ts";
 import { type StoredRule, namedRule, storedRules } from "./stored-rules.ts";
 import { waiverTerms, waiverViewer } from "./waiver-views.ts";
@@ -32,23 +33,29 @@ export interface RuleResults extends RuleCheck {
 }
 
 /** Errors: those of `fleetAt`; 404 `unknown-rule`. */
-export async function complianceReport(checks: ComplianceChecks, query: ComplianceQuery): Promise<ComplianceReport> {
+export async function complianceReport(checks: ComplianceChecks, asked: ComplianceQuery): Promise<ComplianceReport> {
   const { context } = checks;
   const { store } = context;
-  const { selector } = query;
-  const isPast = (query.revision ?? query.at) !== undefined;
-  const isShared = !isPast && query.running !== "true" && (selector ?? query.rule) === undefined;
+  const { selector } = asked;
+  const isPast = (asked.revision ?? asked.at) !== undefined;
+  const query = { ...asked, running: asked.running ?? (isPast ? "false" : "true") } as const;
+  // The shared check has the present results, but not the times of later reads that found no change.
+  const isShared =
+    !isPast && query.running === "true" && query.detail === "counts" && (selector ?? query.rule) === undefined;
   const shared = isShared ? await checks.current() : undefined;
   const chosen = shared ?? (await chosenFleet(context, query));
   const { revision } = chosen;
   const rules =
     query.rule === undefined ? await storedRules(context, revision) : [await namedRule(context, query.rule, revision)];
   const revisionTime = await timeOf(store, revision);
-  const asked = query.at ?? (isPast ? revisionTime : undefined);
-  const time = asked === undefined ? checks.clock() : readInstant(asked).getTime();
+  const at = query.at ?? (isPast ? revisionTime : undefined);
+  const time = at === undefined ? checks.clock() : readInstant(at).getTime();
   const devices = shared?.rules.length === 0 ? await store.devices() : chosen.devices.map(({ record }) => record);
   const check = shared ?? (await checkChosen(context, checks.cache, query, { fleet: chosen, rules, time }));
-  const results = query.detail === "counts" ? [] : await resultViews(checks, check);
+  const results =
+    query.detail === "counts"
+      ? []
+      : await resultViews(checks, check, await desiredCheck(checks, check, selector, time));
   const viewers =
     query.detail === "counts" ? [] : await inGroups(check.rules, ({ rule }) => waiverViewer(context, rule, revision));
   return {
@@ -64,9 +71,23 @@ export async function complianceReport(checks: ComplianceChecks, query: Complian
       counts: countsOf(each.results),
       results: results[index] ?? [],
     })),
-    reads: deviceReads(chosen),
+    reads: deviceReads(query.detail === "counts" ? { ...chosen, devices: [] } : chosen),
     ...(chosen.isRunning ? { drifted: [] } : await syncStates(store, devices, revision)),
   };
+}
+
+/** Desired state has the origins of violations. For last reads, only the violated rules are checked against it. */
+async function desiredCheck(
+  { context, cache }: ComplianceChecks,
+  check: FleetCheck,
+  selector: string | undefined,
+  time: number,
+): Promise<FleetCheck> {
+  if (check.isRunning !== true) return check;
+  const violated = check.rules.filter(({ results }) => results.some(({ violations }) => violations.length > 0));
+  if (violated.length === 0) return { ...check, rules: [] };
+  const fleet = await chosenFleet(context, { selector }, check.revision);
+  return checkChosen(context, cache, { selector }, { fleet, rules: violated.map(({ rule }) => rule), time });
 }
 
 /** The present results of one rule. Errors: those of a report. */
@@ -86,7 +107,7 @@ export async function checkRule(
 }
 
 function chosenFleet(context: ServerContext, query: FleetChoice, pinned?: number): Promise<Fleet> {
-  if (query.running === "true") return runningFleet(context, query.selector, query);
+  if (query.running === "true") return recentReads(context, query.selector, query);
   return fleetAt(context, query.selector, query, { pinned });
 }
 

@@ -35,7 +35,10 @@ const JUDGED: CacheKind<Omit<Judged, "device">> = {
 };
 
 export function judgedBytes({ answer }: Pick<JudgedDevice, "answer">): number {
-  return 300 * (1 + (answer.kind === "nodes" ? answer.violations.length + answer.claims.length : 0));
+  return (
+    300 *
+    (1 + (answer.kind === "nodes" ? answer.violations.length + answer.undecided.length + answer.claims.length : 0))
+  );
 }
 
 export class JudgedCache {

@@ -15,6 +15,8 @@ import { inTurns } from "../../../runtime/in-turns.ts";
 export interface RuleVerdict {
   readonly rule: string;
   readonly findings: readonly ComplianceFinding[];
+  /** Those of `findings` whose node has a field that the rule needs and Tenure cannot read. */
+  readonly unread: readonly ComplianceFinding[];
   /** The rule is `unique`, and the body gives a node a value that it did not have. */
   readonly takesValues: boolean;
 }
@@ -71,7 +73,13 @@ export async function ruleVerdicts(
           : [{ rule: rule.name, severity: "warning", device, path: "/", message, unknown: true }];
       }),
     ].sort((a, b) => compareNatural(a.device, b.device) || compareNatural(a.path, b.path));
-    if (takesValues || findings.length > 0) verdicts.push({ rule: rule.name, findings, takesValues });
+    const undecided = new Set(
+      judged.flatMap(({ after: { device, answer } }) =>
+        answer.kind === "nodes" ? answer.undecided.map(({ path }) => device.name + path) : [],
+      ),
+    );
+    const unread = findings.filter(({ device, path, unknown }) => unknown && undecided.has(device + path));
+    if (takesValues || findings.length > 0) verdicts.push({ rule: rule.name, findings, unread, takesValues });
   }
   return verdicts;
 }

@@ -65,6 +65,7 @@ async function passGate(
     ...(shown.length > 0 && { accepted: { findings: shown, ...(more > 0 && { more }) } }),
     counts: verdicts.map(({ rule, findings: { length } }) => ({ rule, count: length })),
     ...(isRecovery && { recovery: true }),
+    ...(shown.some(({ unknown }) => unknown) && { refusesUnread: true }),
   };
   return withAssumptions(proposal, state, {
     definitions: verdicts.flatMap(({ rule, takesValues }) => (takesValues ? RULE_PREFIX + rule : [])),
@@ -122,9 +123,14 @@ export async function complianceStaleness(context: RuleContext, body: RevisionBo
   });
 }
 
-function staleReason({ rule, findings, takesValues }: RuleVerdict, { basis }: RevisionBody): string | undefined {
-  const { counts = [], accepted, recovery } = basis.compliance ?? {};
+/** Why a verdict of now makes a body stale. */
+export function staleReason(verdict: RuleVerdict, { basis }: Pick<RevisionBody, "basis">): string | undefined {
+  const { rule, unread, takesValues } = verdict;
+  const { counts = [], accepted, recovery, refusesUnread } = basis.compliance ?? {};
   const known = new Set(accepted?.findings.map(findingId));
+  // A plan from before 0.31.0 has one warning for all unread nodes of a device, and was approved with it.
+  const warned = new Set(refusesUnread ? [] : unread.filter((each) => known.has(findingId({ ...each, path: "/" }))));
+  const findings = verdict.findings.filter((each) => !warned.has(each));
   const unseen = findings.find((each) => !known.has(findingId(each)));
   const isRefused = recovery !== true && findings.some(({ severity }) => severity === "error");
   const count = counts.find((each) => each.rule === rule)?.count ?? 0;

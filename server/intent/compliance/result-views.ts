@@ -21,13 +21,12 @@ interface ListedResult extends DeviceCheck {
 }
 
 const MAX_LISTED = 20_000;
-/** No revision is known to have written a running value. */
-const NO_ORIGINS = new Map<string, never>();
 
-/** For each rule of the check, in its order. */
+/** For each rule of the check, in its order. Only a violation that `desired` has too can be traced to a revision. */
 export async function resultViews(
   checks: ComplianceChecks,
   check: FleetCheck,
+  desired: FleetCheck,
 ): Promise<readonly (readonly DeviceResultView[])[]> {
   const { store } = checks.context;
   const { revision } = check;
@@ -39,12 +38,12 @@ export async function resultViews(
     rules.flatMap(({ results }) => results.flatMap(({ violations }) => violations)),
   );
   const ruleRevisions = new Map((await store.definitions({ revision })).map((each) => [each.name, each.revision]));
-  const finder = new OriginFinder(checks, check);
+  const finder = new OriginFinder(checks, desired);
   const reads = new Map(check.devices.map(({ record, running }) => [record.id, running?.read]));
   const facts = new Map<number, Introduced>();
   const all: DeviceResultView[][] = [];
   for (const { rule, results } of rules) {
-    const origins = check.isRunning ? NO_ORIGINS : await finder.origins(rule, results);
+    const origins = await finder.origins(rule, alsoIn(desired, rule, results));
     for (const origin of origins.values())
       if ("revision" in origin && !facts.has(origin.revision))
         facts.set(origin.revision, await introduced(store, origin.revision));
@@ -74,6 +73,21 @@ export async function resultViews(
     );
   }
   return all;
+}
+
+/** Keeps the violations that `desired` has with the same value. */
+function alsoIn(
+  desired: FleetCheck,
+  rule: RuleCheck["rule"],
+  results: readonly ListedResult[],
+): readonly ListedResult[] {
+  const keyOf = (device: string, violation: Violation): string => violationId(device, violation) + violation.message;
+  const found = desired.rules.find((each) => each.rule.name === rule.name)?.results ?? [];
+  const keys = new Set(found.flatMap(({ id, violations }) => violations.map((each) => keyOf(id, each))));
+  return results.map((result) => ({
+    ...result,
+    violations: result.violations.filter((each) => keys.has(keyOf(result.id, each))),
+  }));
 }
 
 /** How many violations one result may list. */

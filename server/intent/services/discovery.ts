@@ -5,7 +5,6 @@ import type { GraphStore } from "../../../graph/store.ts";
 import { appendTo, grouped } from "../../../model/grouped.ts";
 import { withExemptions } from "../../../model/validation/policy.ts";
 import { isReadOnlyCli } from "../../../plan/cli/read-only.ts";
-import { acceptsLiteral } from "../../../plan/device/secrets/secret-rule.ts";
 import { KINDS } from "../../../resources/families.ts";
 import type { Bridge } from "../../../resources/family.ts";
 import type { BridgeIds } from "../../../resources/mapping/mapping.ts";
@@ -134,7 +133,7 @@ async function targetOf(
     desired,
     services: services.get(record.id) ?? [],
     isSecret: (node) => context.isSecret(record, node),
-    acceptsLiteral: (node) => acceptsLiteral(profile.quirks.secrets, node),
+    acceptsLiteral: () => true,
     readRules: profile,
     quirks: profile.quirks,
     isReadOnly: isReadOnlyCli(profile),

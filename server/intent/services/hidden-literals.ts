@@ -1,9 +1,12 @@
 /** Hides the literal secrets of a stored definition, as a plan's diff does. */
 import type { GraphStore } from "../../../graph/store.ts";
-import { grouped } from "../../../model/grouped.ts";
+import { getOrCreate, grouped } from "../../../model/grouped.ts";
+import { localName } from "../../../model/path.ts";
+import { isSecretName } from "../../../plan/device/secrets/possible-secrets.ts";
 import type { DefinitionDocument } from "../../../services/documents/document-types.ts";
 import { documentsOf } from "../../../services/instance-details.ts";
 import type { SecretTest } from "../../../plan/device/secrets/secret-walk.ts";
+import { clearSecrets } from "../../../services/review/clear-secrets.ts";
 import { hideSecrets } from "../../../services/review/document-secrets.ts";
 import { nestedNames } from "../../../services/review/stored-json.ts";
 import { UnknownProfileError } from "../../base/profile-of.ts";
@@ -17,13 +20,27 @@ export async function withoutLiterals(context: ServerContext, document: unknown)
   return withSecretTest(context, (test) => hideSecrets([document], nested, test)[0]);
 }
 
-/** With the secrets of all present and former devices. If a profile is missing, every node counts as one. */
-export async function withSecretTest<T>(context: ServerContext, use: (test: SecretTest) => T): Promise<T> {
+/** The values of data nodes in a reply or a document that are secrets, and in clear text. */
+export function storedSecretsIn(context: ServerContext, json: unknown): Promise<readonly string[]> {
+  const find = (isSecret: SecretTest): readonly string[] => {
+    const known = new Map<string, boolean>();
+    return clearSecrets(json, (steps) => getOrCreate(known, steps.join("/"), () => isSecret(steps)));
+  };
+  // The values that the rules of a missing profile name were encrypted when they were stored.
+  return withSecretTest(context, find, (steps) => isSecretName(steps.map(localName)));
+}
+
+/** With the secrets of all present and former devices. If a profile is missing, by default every node counts as one. */
+export async function withSecretTest<T>(
+  context: ServerContext,
+  use: (test: SecretTest) => T,
+  withoutProfile: SecretTest = () => true,
+): Promise<T> {
   try {
     const tests = [await secretTest(context, await context.store.devices()), await formerSecretTest(context)];
     return use((steps) => tests.some((test) => test(steps)));
   } catch (error) {
-    if (error instanceof UnknownProfileError) return use(() => true);
+    if (error instanceof UnknownProfileError) return use(withoutProfile);
     throw error;
   }
 }

@@ -12,7 +12,10 @@ export function secretsKey({ moduleSet, provider, chosenProfile, profile }: Devi
 }
 
 /** A node is a secret if it is one on any of the devices. */
-export async function secretTest(context: ServerContext, devices: readonly DeviceRecord[]): Promise<SecretTest> {
+export async function secretTest(
+  context: Pick<ServerContext, "schemaOf" | "isSecret">,
+  devices: readonly DeviceRecord[],
+): Promise<SecretTest> {
   const tests: SecretTest[] = [];
   for (const device of new Map(devices.map((each) => [secretsKey(each), each])).values()) {
     if (device.moduleSet === undefined) continue;

@@ -1,10 +1,7 @@
 /** The server's side of secrets in services: resolving, encrypting and storing them. */
-import type { ProposalFinding } from "../../../contract/documents.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { type ResolvedSecret, resolveSecret } from "../../../runtime/secrets/secret-reference.ts";
 import type { IdentityKey, SecretBox } from "../../../runtime/secrets/secrets.ts";
-import type { DesiredState } from "../../../services/desired-state.ts";
-import type { PutInstance } from "../../../services/ownership/propose.ts";
 import type { SecretKeeper } from "../../../services/compile/secret-values.ts";
 import { isAllowedReference } from "../../../runtime/secrets/allowed-reference.ts";
 import type { AccessControl } from "../../base/identity/access-control.ts";
@@ -32,7 +29,8 @@ export function secretKeepers(sources: SecretSources): (device: string) => Secre
     if (openSecrets === undefined) throw new RangeError("the server has no secret key");
     return (box ??= await openSecrets());
   };
-  return (device) => ({
+  const keeperOf = (device: string, isLimited: boolean): SecretKeeper => ({
+    limited: () => keeperOf(device, true),
     async identifier() {
       identityKey ??= await readIdentityKey(store, await openBox());
       return identityKey.forDevice(device);
@@ -40,7 +38,7 @@ export function secretKeepers(sources: SecretSources): (device: string) => Secre
     async resolve(reference) {
       // Thrown, because a trial compilation would ignore a problem and plan something else.
       if (agent !== undefined) throw new RefusedError(NO_REFERENCES, []);
-      if ((limitsSecretRefs || access?.hasUsers()) && !isAllowedReference(access?.secretRefs ?? [], reference))
+      if ((isLimited || access?.hasUsers()) && !isAllowedReference(access?.secretRefs ?? [], reference))
         return { problem: "not allowed by auth.secretRefs in the server's config.yaml" };
       const secret = resolved.get(reference) ?? (await resolveSecret(reference));
       resolved.set(reference, secret);
@@ -52,17 +50,5 @@ export function secretKeepers(sources: SecretSources): (device: string) => Secre
       return sealed;
     },
   });
-}
-
-/** One warning for each service and device on which a secret is given as a literal. */
-export function literalWarnings(state: DesiredState, changes: readonly PutInstance[]): readonly ProposalFinding[] {
-  return changes.flatMap(({ name: service, yields }) =>
-    [...yields].flatMap(([device, items]): readonly ProposalFinding[] => {
-      const literal = items.find(({ value, secretRef }) => value?.kind === "sealed" && secretRef === undefined);
-      if (literal === undefined) return [];
-      const message = `the stored document of service ${service} keeps this secret in clear text; use { secretRef: env:NAME }`;
-      const name = state.devices.get(device)?.name ?? device;
-      return [{ device, name, path: literal.text, code: "rule-secret-literal", severity: "warning", message }];
-    }),
-  );
+  return (device) => keeperOf(device, limitsSecretRefs);
 }

@@ -49,5 +49,5 @@ export async function comparableGoal(
   const box = await context.openSecrets?.();
   return box === undefined
     ? managed
-    : fingerprintTree(managed, { device, box, isSecret: (node) => isSecretLeaf(profile, node) });
+    : fingerprintTree(managed, { device, box, isSecret: (node, text) => isSecretLeaf(profile, node, text) });
 }

@@ -6,6 +6,9 @@ import type { GraphStore } from "../../../graph/store.ts";
 import { grouped } from "../../../model/grouped.ts";
 import { SECRET_UNCONFIRMED } from "./behaviour/unconfirmed-secrets.ts";
 import { contactOf, failedReads } from "./reach.ts";
+import { overdueTest } from "./read-ages.ts";
+import { IMPORTED } from "./record-condition.ts";
+import { syncStatus } from "./sync-status.ts";
 import { unrecordedChecks } from "../disk/skipped-checks.ts";
 
 export const IN_SYNC = "InSync";
@@ -15,11 +18,11 @@ export const NEEDS_ATTENTION: readonly string[] = ["Quarantined", "NotSaved", SE
 export async function deviceViews(store: GraphStore, devices: readonly DeviceRecord[]): Promise<readonly DeviceView[]> {
   const newest = await store.newestRevisions();
   const all = await store.conditions();
-  const conditions = new Map(
-    all
-      .filter((condition) => condition.type === IN_SYNC && condition.subject.kind === "device")
-      .map((condition) => [condition.subject.kind === "device" ? condition.subject.id : "", condition]),
-  );
+  const ofType = (wanted: string): ReadonlyMap<string, ConditionView> =>
+    new Map(
+      all.flatMap((each) => (each.type === wanted && each.subject.kind === "device" ? [[each.subject.id, each]] : [])),
+    );
+  const conditions = new Map(ofType(IN_SYNC));
   // A pending commit can look like the desired configuration and still roll back.
   for (const { type, status, subject } of all)
     if (type === "Quarantined" && status === "true" && subject.kind === "device") conditions.delete(subject.id);
@@ -32,13 +35,18 @@ export async function deviceViews(store: GraphStore, devices: readonly DeviceRec
     ({ subject }) => (subject.kind === "device" ? subject.id : ""),
   );
   const failed = failedReads(all);
-  const reach = grouped(
-    all.filter(({ type }) => type === "Reachable"),
-    ({ subject }) => (subject.kind === "device" ? subject.id : ""),
-  );
+  const [reach, recorded, imports] = [ofType("Reachable"), ofType(IN_SYNC), ofType(IMPORTED)];
+  const overdue = overdueTest(store, devices);
+  const syncOf = (id: string): SyncState =>
+    syncStatus({
+      newest: newest.get(id),
+      condition: conditions.get(id),
+      readFailed: failed.has(id),
+      overdueMs: overdue(id, store.running.reads.all.get(id)?.comparedAt, (recorded.get(id) ?? imports.get(id))?.time),
+    });
   return devices.map((device) => ({
-    ...viewOf(device, syncState(newest.get(device.id), conditions.get(device.id), failed.has(device.id))),
-    ...contactOf(store, device.id, reach.get(device.id)?.[0]),
+    ...viewOf(device, syncOf(device.id)),
+    ...contactOf(store, device.id, reach.get(device.id)),
     attention: attention.get(device.id)?.map(({ type }) => type),
   }));
 }
@@ -70,22 +78,6 @@ function viewOf(device: DeviceRecord, sync: SyncState): DeviceView {
     state: device.state,
     sync,
   };
-}
-
-/** A check of an older revision, or a match before a failed read, is reported as `last`, never as the present status. */
-function syncState(newest: number | undefined, condition: ConditionView | undefined, readFailed: boolean): SyncState {
-  if (newest === undefined) return { kind: "not-imported" };
-  if (condition === undefined || condition.status === "unknown")
-    return { kind: "unchecked", desired: newest, last: undefined };
-  const { time: since, message, status, describes } = condition;
-  if (describes !== "current") {
-    const last = { kind: status === "true" ? "in-sync" : "drift", revision: describes.revision, since } as const;
-    return { kind: "unchecked", desired: newest, last };
-  }
-  const revision = condition.revision ?? newest;
-  if (status === "true" && readFailed)
-    return { kind: "unchecked", desired: newest, last: { kind: "in-sync", revision, since }, readFailed };
-  return status === "true" ? { kind: "in-sync", revision, since } : { kind: "drift", revision, since, message };
 }
 
 /** Names by id. A removed device keeps its name, unless another one has taken it. */

@@ -1,4 +1,7 @@
+import { deviceOfPlan, endFact } from "../../../graph/plans/plan-facts.ts";
+import { writeFacts } from "../../../graph/plans/write-facts.ts";
 import type { GraphStore } from "../../../graph/store.ts";
+import { PARTLY_COMPARED } from "./sync-status.ts";
 
 export interface DeviceCondition {
   readonly id: string;
@@ -9,6 +12,20 @@ export interface DeviceCondition {
   readonly revision?: number | undefined;
   readonly observation?: string | undefined;
 }
+
+/** The results of a comparison of a whole device. */
+export const NO_DRIFT = {
+  type: "InSync",
+  status: "true",
+  reason: "NoDrift",
+  message: "the device matches its desired configuration",
+} as const;
+export const DRIFT = {
+  type: "InSync",
+  status: "false",
+  reason: "Drift",
+  message: "the device differs from its desired configuration",
+} as const;
 
 /** Whether the last import of a device succeeded. */
 export const IMPORTED = "Imported";
@@ -22,13 +39,15 @@ export const RESTORING = "Restoring";
 /** The newest revision that an import, a drift check or a verified write found complete on the device. */
 const SEEN = "Seen";
 
-/** For a read that shows the whole desired configuration of `revision`. It ends a replacement. */
+/** For a read that shows the whole desired configuration of `revision`. It ends a replacement, and the rollback of a change. */
 export async function recordMatch(store: GraphStore, device: string, revision: number): Promise<void> {
   const message = "the device matched its desired configuration";
   for (const type of [REPLACED, RESTORING]) {
     if (await hasCondition(store, device, type))
       await recordCondition(store, { id: device, type, status: "false", reason: "Matched", message });
   }
+  for (const fact of await writeFacts(store, "RolledBack"))
+    if (fact.device === device) await endFact(store, deviceOfPlan(fact.plan, device), "RolledBack");
   await recordSeen(store, device, revision);
 }
 
@@ -65,4 +84,11 @@ export async function recordCondition(store: GraphStore, condition: DeviceCondit
     revision: condition.revision,
     observation: condition.observation,
   });
+  if (condition.type === "InSync" && (condition.status !== "unknown" || condition.reason === PARTLY_COMPARED))
+    noteComparison(store, condition.id);
+}
+
+/** Renews the age of the device's sync status. */
+export function noteComparison({ running, clock }: GraphStore, device: string): void {
+  running.reads.update(device, { comparedAt: new Date(clock.history().now).toISOString() });
 }

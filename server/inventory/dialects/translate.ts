@@ -174,7 +174,7 @@ async function withSecrets<T>(
   const result = work({
     ...move,
     to: { ...move.to, identify: identityKey.forDevice(device) },
-    isSecret: (node) => isSecretLeaf(move.profile, node),
+    isSecret: (node, text) => isSecretLeaf(move.profile, node, text),
     reveal: (value, path) =>
       box.unseal(value, { device, path: listPathText(path) }, stored.get(value.hmac) ?? new Uint8Array()),
     seal: ({ type, text }, path) => {

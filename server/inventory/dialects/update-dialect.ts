@@ -11,7 +11,7 @@ import { writesBetween } from "../../../services/ownership/writes-between.ts";
 import { IN_SYNC } from "../devices/device-views.ts";
 import { recordSeen, seenRevision } from "../devices/record-condition.ts";
 import { unlessPruned } from "../../base/stored/stored-plan.ts";
-import { dialectRevisions } from "./dialect-revisions.ts";
+import { type DialectRevision, dialectRevisions } from "./dialect-revisions.ts";
 import { type CliDevice, type DialectContext, cliDevice, presentModuleSet } from "./present-modules.ts";
 import { UntranslatableError, moveBetween, translateDesired, translateObservation } from "./translate.ts";
 import { addGuessedOrders } from "../devices/behaviour/stored-behaviour.ts";
@@ -30,7 +30,8 @@ export async function updateDialect(context: DialectContext, id: string): Promis
     if (device === undefined) return true;
     if (isInTransaction(context.store, id)) return false;
     await commitTranslation(context, device);
-    await carrySyncState(context, id);
+    const [last] = await dialectRevisions(context.store, id);
+    if (last !== undefined) await carrySyncState(context, id, last);
     await updateRecord(context, device);
     return true;
   });
@@ -53,7 +54,7 @@ async function outdatedDevice(context: DialectContext, id: string): Promise<CliD
   return undefined;
 }
 
-function isInTransaction({ transactions }: GraphStore, id: string): boolean {
+export function isInTransaction({ transactions }: GraphStore, id: string): boolean {
   return transactions.list().some(({ concluded, devices }) => concluded !== true && id in devices);
 }
 
@@ -97,10 +98,12 @@ async function recordFirstModuleSet(store: GraphStore, id: string, present: stri
 }
 
 /** What the last read showed, drift included, is as true of the new revision as of the one that it translates. */
-async function carrySyncState(context: DialectContext, id: string): Promise<void> {
+export async function carrySyncState(
+  context: DialectContext,
+  id: string,
+  last: Pick<DialectRevision, "revision" | "translates">,
+): Promise<void> {
   const { store } = context;
-  const [last] = await dialectRevisions(store, id);
-  if (last === undefined) return;
   const carried = (revision: number): number =>
     revision >= last.translates ? Math.max(revision, last.revision) : revision;
   const seen = await seenRevision(store, id);

@@ -15,6 +15,7 @@ import { parseDevicePath } from "../../../services/edits/device-path.ts";
 import { findDevice, findDeviceAt } from "../devices/find-device.ts";
 import type { RequestContext } from "../request-context.ts";
 import { RequestError, badRequest, conflict, notFound } from "../../base/request-error.ts";
+import { withoutClearSecrets } from "../secrets/clear-items.ts";
 import { pruneTree } from "./prune-tree.ts";
 import { revisionOf } from "./revision-query.ts";
 import { configXml } from "./xml-text.ts";
@@ -50,7 +51,7 @@ export async function configurationText(
   query: ConfigurationQuery,
 ): Promise<string> {
   const { path, as } = query;
-  const desired = await desiredOf(context, device, query);
+  const desired = await withoutClearSecrets(context, await desiredOf(context, device, query));
   const whole = await treeOf(context, desired);
   if (path === undefined) return renderConfiguration(whole, as);
   const subtree = pruneTree(whole, validPath(parseDevicePath(whole.schema, desired, path)).path);

@@ -73,7 +73,8 @@ async function addIfChanged(context: ServerContext, read: WholeRead, latest: Sto
   const configuration = { ...kept, device };
   const size = latest === undefined ? {} : await changeSince(context, latest, configuration);
   if (size === undefined) {
-    if (latest?.moduleSet !== kept.moduleSet) await versions.restate(configuration);
+    // An opaque secret may have changed although no comparison shows it, so a restore needs its newest form.
+    if (latest?.moduleSet !== kept.moduleSet || latest.content !== kept.content) await versions.restate(configuration);
     return;
   }
   const record = await context.device(device);

@@ -65,7 +65,7 @@ export async function withPresentRules(context: ServerContext, device: string, t
   const box = await openSecretBox(store.paths.secretKeys);
   return sealTree(withoutReserved(tree, profile.quirks), {
     device,
-    isSecret: (node) => isSecretLeaf(profile, node),
+    isSecret: (node, text) => isSecretLeaf(profile, node, text),
     box,
     owner: {
       putCiphertext: (name, bytes) => store.sealedDocuments.put({ ...name, kind: "sealed", type: "string" }, bytes),

@@ -5,10 +5,12 @@ import type { DataTree } from "../../../model/tree.ts";
 import { sealSecrets } from "../../../plan/device/secrets/seal-secrets.ts";
 import type { ServerClient } from "../../../runtime/api/server-client.ts";
 import type { SecretBox } from "../../../runtime/secrets/secrets.ts";
+import { KEY_REMEDY, NO_KEY } from "../../../runtime/secrets/secret-keys.ts";
+import { RefusedError } from "../../base/refused-error.ts";
 
 export interface SealOptions {
   readonly device: string;
-  readonly isSecret: (node: DataSchemaNode) => boolean;
+  readonly isSecret: (node: DataSchemaNode, text?: string) => boolean;
   readonly box: SecretBox;
   readonly owner: Pick<ServerClient, "putCiphertext">;
 }
@@ -20,6 +22,11 @@ const PARALLEL_WRITES = 16;
 export async function sealTree(tree: DataTree, options: SealOptions): Promise<DataTree> {
   const pending: Parameters<Keep>[] = [];
   const sealed = sealedTree(tree, options, (...secret) => pending.push(secret));
+  if (pending.length > 0 && options.box.keyId === NO_KEY)
+    throw new RefusedError(
+      `cannot compare or store the device's secrets: the secrets key is missing. ${KEY_REMEDY}`,
+      [],
+    );
   for (let at = 0; at < pending.length; at += PARALLEL_WRITES) {
     await Promise.all(pending.slice(at, at + PARALLEL_WRITES).map((secret) => options.owner.putCiphertext(...secret)));
   }

@@ -4,6 +4,7 @@ import type { Item } from "../../../model/item.ts";
 import { pathText } from "../../../model/tree.ts";
 import type { SealedValue, Value } from "../../../model/value.ts";
 import type { Fingerprint } from "../../../plan/device/device-memory.ts";
+import { SecretError } from "../../../runtime/secrets/secret-keys.ts";
 import type { SecretBox } from "../../../runtime/secrets/secrets.ts";
 import type {
   DesiredDevice,
@@ -65,12 +66,13 @@ export class Rekeyer {
     return { ...service, status: { ...service.status, because } };
   }
 
-  /** Also stores the ciphertext of the new fingerprint. */
+  /** Also stores the ciphertext of the new fingerprint. A secret whose key is lost keeps its fingerprint. */
   async fingerprint({ device, path }: Place, old: Fingerprint): Promise<Fingerprint> {
     const known = old.keyId === this.#box.keyId ? old : this.#known.get(old.hmac);
     if (known !== undefined) return known;
     const place = { device, path: listPathText(path) };
-    const text = this.#box.unseal(asValue(old), place, await this.#ciphertexts.get(old));
+    const text = await this.#reveal(place, old);
+    if (text === undefined) return old;
     const { sealed, ciphertext } = this.#box.seal({ ...place, type: "string", text });
     await this.#ciphertexts.put(sealed, ciphertext);
     const next = { keyId: sealed.keyId, hmac: sealed.hmac };
@@ -85,6 +87,15 @@ export class Rekeyer {
     return "value" in item
       ? { ...item, path: await this.#entry(place), value: await this.#value(place, item.value) }
       : item;
+  }
+
+  async #reveal(place: Place, fingerprint: Fingerprint): Promise<string | undefined> {
+    try {
+      return this.#box.unseal(asValue(fingerprint), place, await this.#ciphertexts.get(fingerprint));
+    } catch (error) {
+      if (error instanceof SecretError && error.code === "unknown-key") return undefined;
+      throw error;
+    }
   }
 
   async #link(link: ServiceLink): Promise<ServiceLink> {

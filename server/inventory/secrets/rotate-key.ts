@@ -17,7 +17,8 @@ import { type SecretBox, encryptingKeyId, holdsRequest, openSecretBox } from "..
 import { recordSeen, seenRevision } from "../devices/record-condition.ts";
 import { rekeyBody } from "./rekey-revision.ts";
 import { Rekeyer } from "./rekeyer.ts";
-import { refuseMissingKeys, requireCurrentKey, setRequiredKeys } from "./required-keys.ts";
+import { lostKeyIds, refuseMissingKeys, requireCurrentKey, setRequiredKeys } from "./required-keys.ts";
+import { UNMANAGED_ACCEPTED } from "../devices/accepted-unmanaged.ts";
 import { keepIdentityKey } from "./line-identities.ts";
 
 export interface RotationReport {
@@ -42,19 +43,22 @@ export async function rotateKey(store: GraphStore, actor: string): Promise<Rotat
     );
   await refuseWhileBusy(store);
   await refuseMissingKeys(store.paths, store.claim.files);
-  await verifyCiphertexts(store, await openSecretBox(folder));
+  const lost = await lostKeyIds(store.paths, store.claim.files);
+  await verifyCiphertexts(store, await openSecretBox(folder), lost);
   if (keys.length === 1) await makeNextKey(folder);
   await requireCurrentKey(store.paths, store.claim.files);
   const box = await openSecretBox(folder);
   const oldKeyIds = keys.map(keyIdOf).filter((id) => id !== box.keyId);
-  if ((await store.devices()).some(({ provider }) => provider === "cli")) await keepIdentityKey(store, box);
+  const hasUnmanaged = (await store.conditions()).some(({ type }) => type === UNMANAGED_ACCEPTED);
+  if (hasUnmanaged || (await store.devices()).some(({ provider }) => provider === "cli"))
+    await keepIdentityKey(store, box);
   const rekeyer = new Rekeyer(box, store.sealedDocuments);
   for (const { id } of await store.devices()) {
     await recordRekeyed(store, id, box.keyId);
     await rekeyMemory(store, rekeyer, id);
   }
   const revision = await commitRekey(store, rekeyer, { actor, from: oldKeyIds, to: box.keyId });
-  const ciphertexts = await reencryptAll(store, box);
+  const ciphertexts = await reencryptAll(store, box, lost);
   await setRequiredKeys(store.paths, store.claim.files, [box.keyId]);
   const retired = source === KEYS_VARIABLE ? [] : await retireOldKeys(folder);
   const open = (await store.plans(["waiting", "held"])).filter(({ plan }) => plan.direction !== "export");
@@ -78,10 +82,14 @@ async function refuseWhileBusy(store: GraphStore): Promise<void> {
 }
 
 /** Finds a missing key or a damaged file before anything is changed. */
-async function verifyCiphertexts({ sealedDocuments }: GraphStore, box: SecretBox): Promise<void> {
+async function verifyCiphertexts(
+  { sealedDocuments }: GraphStore,
+  box: SecretBox,
+  lost: readonly string[],
+): Promise<void> {
   for await (const { name } of sealedDocuments.list()) {
     try {
-      reencrypted(box, name, await sealedDocuments.get(fingerprintOfName(name)));
+      reencrypted(box, name, await sealedDocuments.get(fingerprintOfName(name)), lost);
     } catch (error) {
       if (!(error instanceof SecretError)) throw error;
       throw new SecretError(error.code, `cannot decrypt secret ${name}: ${error.message}. Nothing was changed.`);
@@ -89,12 +97,20 @@ async function verifyCiphertexts({ sealedDocuments }: GraphStore, box: SecretBox
   }
 }
 
-/** Undefined for a request whose key is lost. */
-function reencrypted(box: SecretBox, name: string, ciphertext: Uint8Array): Uint8Array | undefined {
+/** Undefined for a request whose key is missing, and for a secret whose key was declared lost. */
+function reencrypted(
+  box: SecretBox,
+  name: string,
+  ciphertext: Uint8Array,
+  lost: readonly string[],
+): Uint8Array | undefined {
+  const fingerprint = fingerprintOfName(name);
   try {
-    return box.reencrypt(fingerprintOfName(name), ciphertext);
+    return box.reencrypt(fingerprint, ciphertext);
   } catch (error) {
-    if (error instanceof SecretError && error.code === "unknown-key" && holdsRequest(ciphertext)) return undefined;
+    const lacksKey = error instanceof SecretError && error.code === "unknown-key";
+    if (lacksKey && (holdsRequest(ciphertext) || lost.includes(encryptingKeyId(fingerprint, ciphertext))))
+      return undefined;
     throw error;
   }
 }
@@ -127,20 +143,20 @@ async function commitRekey(
     if (wasCurrent(await seenRevision(store, id))) await recordSeen(store, id, revision);
     const sync = await store.condition({ kind: "device", id }, "InSync");
     if (sync === undefined || !wasCurrent(sync.revision)) continue;
-    const { subject, type, status, reason, message, path } = sync;
-    await store.recordCondition({ subject, type, status, reason, message, path, revision, observation: undefined });
+    const { time, record, describes: _describes, ...entry } = sync;
+    await store.recordCondition({ ...entry, revision, observation: undefined, foundAt: time, foundIn: record });
   }
   return revision;
 }
 
 /** History keeps its fingerprints, but no longer needs the old keys. */
-async function reencryptAll({ sealedDocuments }: GraphStore, box: SecretBox): Promise<number> {
+async function reencryptAll({ sealedDocuments }: GraphStore, box: SecretBox, lost: readonly string[]): Promise<number> {
   let count = 0;
   for await (const { name } of sealedDocuments.list()) {
     const fingerprint = fingerprintOfName(name);
     const ciphertext = await sealedDocuments.get(fingerprint);
     if (encryptingKeyId(fingerprint, ciphertext) === box.keyId) continue;
-    const next = reencrypted(box, name, ciphertext);
+    const next = reencrypted(box, name, ciphertext, lost);
     if (next === undefined) continue;
     await sealedDocuments.replace(fingerprint, next);
     count += 1;

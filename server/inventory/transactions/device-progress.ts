@@ -44,6 +44,7 @@ export function outcomeOf(header: TransactionHeader, progress: DeviceProgress, a
     differences: [],
     ...(warnings.length === 0 ? {} : { warnings }),
     ...(stateReport && { state: [stateReport, ...witnessReports] }),
+    ...(progress.baseline !== undefined && decision !== "confirm" && { baseline: progress.baseline }),
     ...(progress.rejected === true && decision === "abort" && { rejected: true as const }),
   };
   const bystander = decision === "abort" ? "the transaction was aborted" : undefined;

@@ -17,6 +17,8 @@ export interface SectionBase extends DeviceKnowledge {
   readonly expected: DataTree;
   /** Content digest of the observation that the plan was made on. */
   readonly plannedContent: string;
+  /** Digest of the scope report of that observation, if it has one. */
+  readonly plannedScope?: string | undefined;
   readonly unread?: ObservationDocument["unread"];
 }
 
@@ -39,6 +41,7 @@ export async function loadSectionParts(
     schema,
     operations: must("operations", operationsFromDocuments(schema, section.operations)),
     plannedContent: observation.content,
+    plannedScope: observation.scopeReport,
     unread: observation.unread,
   };
 }

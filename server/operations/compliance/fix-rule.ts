@@ -45,9 +45,10 @@ type Remedy = Omit<DeviceFix, "id" | "name">;
 /** Errors: those of a report; 409 `no-violation`, 409 `no-fix`. */
 export async function submitFix(
   context: RequestContext,
-  scope: FixScope,
+  asked: FixScope,
   request: Pick<ChangeRequest, "change" | "actor">,
 ): Promise<StartedSubmission> {
+  const scope = { ...asked, running: asked.running ?? true };
   const checked = await checkRule(context, scope);
   const { rule } = checked;
   const fixes = forOnePlan(await deviceFixes(context, scope, checked));
@@ -71,8 +72,8 @@ async function nothingToFix(context: RequestContext, scope: FixScope, checked: R
   const failing = deviceRanges(other.results.filter(({ result }) => result === "fail").map(({ device }) => device));
   if (failing === "") return conflict("no-violation", message);
   const hint = isRunning
-    ? `the desired state of ${failing} does; repeat the fix without --running`
-    : `the running configuration of ${failing} does; repeat the fix with --running`;
+    ? `the desired state of ${failing} does; repeat the fix with --desired`
+    : `the running configuration of ${failing} does; repeat the fix without --desired`;
   return conflict("no-violation", `${message}, but ${hint}`);
 }
 

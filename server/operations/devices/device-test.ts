@@ -21,10 +21,10 @@ export async function planDeviceTest(
   actor: string,
 ): Promise<StartedSubmission> {
   const device = await findDevice(context.store, idOrName);
-  const { timerSeconds, title = `test device ${device.name}`, comment, at, until, earlyFormat } = request;
+  const { timerSeconds, title = `test device ${device.name}`, comment, at, until } = request;
   const { edit, ...terms } = await testEdit(context, device, request);
   const document = await storeEdit(context.store, [device.id], edit);
-  const change = { mode: "plan", title, comment, at, until, earlyFormat, test: { timerSeconds, ...terms } } as const;
+  const change = { mode: "plan", title, comment, at, until, test: { timerSeconds, ...terms } } as const;
   return startChange(context, { kind: "edit", document }, { change, actor });
 }
 

@@ -1,4 +1,5 @@
 /** Turns running configurations into imports, accepted drift and sync status. */
+import { noteRollbacks } from "../../delivery/transactions/late-rollbacks.ts";
 import { itemsOf } from "../../../codec/items.ts";
 import type { GraphActivities } from "../../../contract/activities.ts";
 import type { ObservationDocument, WishDocument } from "../../../contract/documents.ts";
@@ -16,7 +17,7 @@ import type { GraphStore } from "../../../graph/store.ts";
 import type { DataTree } from "../../../model/tree.ts";
 import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import type { DesiredDevice, DesiredState, RevisionBody, Setter } from "../../../services/desired-state.ts";
-import { affectedServices, importReport } from "../../../services/ownership/import-report.ts";
+import { type ImportReport, affectedServices, importReport } from "../../../services/ownership/import-report.ts";
 import { type ObservedDevice, observeChange } from "../../../services/ownership/observe-change.ts";
 import { schemasFor } from "../../inventory/compile-context.ts";
 import { narrowState, stateFor } from "../../../services/put/narrow-state.ts";
@@ -31,8 +32,18 @@ import {
   learnFromRevision,
   redacted,
 } from "../../inventory/devices/import/imported-changes.ts";
+import { type ImportDrift, importDrift, withUnfitNodes } from "../../inventory/devices/import/import-drift.ts";
 import { noteImportedGoal } from "../../inventory/devices/import/imported-goal.ts";
-import { IMPORTED, recordCondition, recordMatch, seenRevision } from "../../inventory/devices/record-condition.ts";
+import {
+  DRIFT,
+  IMPORTED,
+  NO_DRIFT,
+  noteComparison,
+  recordCondition,
+  recordMatch,
+  seenRevision,
+} from "../../inventory/devices/record-condition.ts";
+import { acceptAllBut, acceptUnmanaged, acceptedUnmanaged } from "../../inventory/devices/accepted-unmanaged.ts";
 import { recordReach } from "../../inventory/devices/reach.ts";
 import { SizeGate } from "../../inventory/devices/import/size-gate.ts";
 import { inGroups } from "../../base/in-groups.ts";
@@ -43,13 +54,7 @@ import { type UnsentLinks, withUnsentStatuses } from "../../../services/ownershi
 import { deviceChange } from "../../delivery/changes/unsent-nodes.ts";
 import type { AcceptedSection } from "../../../contract/planned-devices.ts";
 import { admit } from "../../delivery/plans/guards.ts";
-import {
-  desiredItemsFor,
-  isReplaced,
-  recordRestoring,
-  recordUncompared,
-  replacedRefusal,
-} from "../../inventory/devices/lifecycle/replacement.ts";
+import { desiredItemsFor, recordRestoring, recordUncompared } from "../../inventory/devices/lifecycle/replacement.ts";
 import { fileOf } from "../../../services/instance-details.ts";
 import { readWholeContent } from "../../../codec/json/content-reader.ts";
 import { type FirstNodes, firstNodes } from "../../inventory/devices/import/first-nodes.ts";
@@ -57,6 +62,7 @@ import { nodeCount } from "../../../graph/baseline/columns.ts";
 import { presentObservation, updateIfPossible } from "../../inventory/dialects/update-dialect.ts";
 import { forgetGuessedOrders } from "../../inventory/devices/behaviour/stored-behaviour.ts";
 import { OvertakenError } from "../../intent/defects/outside-errors.ts";
+import { pendingRefusal } from "./pending-refusal.ts";
 
 /** Of the configurations that are imported at once: about 20 of 10,000 leafs. An import holds some 50 bytes for each. */
 const MAX_IMPORTED_CHARACTERS = 4 * 1024 * 1024;
@@ -114,23 +120,35 @@ export function observationSteps(
 
     recordReach: ({ device, failure }) => recordReach(context, device, failure),
 
-    async recordSyncState({ device, inSync, revision, observation, scopeReport }) {
+    async recordSyncState({ device, inSync, revision: checked, observation, scopeReport, isWatch }) {
+      const revision = isWatch === true ? await recordedRevision(context.store, device, checked) : checked;
+      if (inSync === "yes" || (await acceptedUnmanaged(context.store, device)) === undefined)
+        await acceptUnmanaged(context.store, device, scopeReport);
       await recordScope(context.store, device, scopeReport);
-      await recordCondition(context.store, {
-        id: device,
-        type: "InSync",
-        status: inSync === "yes" ? "true" : "false",
-        reason: inSync === "yes" ? "NoDrift" : "Drift",
-        message:
-          inSync === "yes"
-            ? "the device matches its desired configuration"
-            : "the device differs from its desired configuration",
-        revision,
-        observation,
-      });
+      if (inSync !== "yes") await noteRollbacks(context, device, observation);
+      const result = inSync === "yes" ? NO_DRIFT : DRIFT;
+      if (isWatch === true && inSync === "yes" && (await isRecordedInSync(context.store, device, revision)))
+        noteComparison(context.store, device);
+      else await recordCondition(context.store, { id: device, ...result, revision, observation });
       if (inSync === "yes") await recordMatch(context.store, device, revision);
     },
   };
+}
+
+/**
+ * The revision of the last result, if the device's desired configuration is still the same. Otherwise every change of
+ * another device would make each periodic check write to the journal.
+ */
+async function recordedRevision(store: GraphStore, device: string, checked: number): Promise<number> {
+  const last = await store.condition({ kind: "device", id: device }, "InSync");
+  return last?.describes === "current" ? Math.min(checked, last.revision ?? checked) : checked;
+}
+
+/** Reads of an unchanged device can differ, as the ciphertexts of FortiOS do, and each would grow the journal. */
+async function isRecordedInSync(store: GraphStore, device: string, revision: number): Promise<boolean> {
+  const last = await store.condition({ kind: "device", id: device }, "InSync");
+  if (last?.observation === undefined) return false;
+  return last.status === "true" && last.reason === NO_DRIFT.reason && last.revision === revision;
 }
 
 interface StoredRead {
@@ -147,11 +165,7 @@ async function importRead(
   const { scope, ...running } = await observedDevice(context, device, observation, read);
   const key = `import/${submission}/${device}`;
   const keeps = desired === "keep";
-  const observed = keeps ? await withDesiredItems(context, running) : running;
-  const isGuarded = desired === undefined && mode === "record";
-  const refusal = isGuarded ? await overwriteRefusal(context, key, observed) : undefined;
-  if (refusal !== undefined) return { kind: "failed", device, code: "DeviceReplaced", message: refusal, ...scope };
-  if (observed.items.length === 0 && empty === "refuse" && !keeps) {
+  if (running.items.length === 0 && empty === "refuse" && !keeps) {
     return {
       kind: "failed",
       device,
@@ -160,10 +174,16 @@ async function importRead(
       ...scope,
     };
   }
+  const commit = { key, actor, cause: { kind: "import", submission, observation } } as const;
+  const stored = desired === undefined ? await context.store.desiredDevice(device) : undefined;
+  const drift = stored && (await importDrift(context, stored, { ...running, ...scope }));
+  if (drift !== undefined) return importBesideDrift(context, { ...running, scope }, drift, { mode, commit });
+  const observed = keeps ? await withDesiredItems(context, running) : running;
+  const takesModules = keeps || (stored !== undefined && stored.moduleSet !== running.moduleSet);
+  const pending = await pendingRefusal(context.store, observed, takesModules ? "modules" : "running");
+  if (pending !== undefined) return { kind: "failed", device, code: "ChangePending", message: pending, ...scope };
   const { before, body, recorded } =
-    mode === "preview"
-      ? await changeOfImport(context, key, observed)
-      : await recordedChange(context, observed, { key, actor, cause: { kind: "import", submission, observation } });
+    mode === "preview" ? await changeOfImport(context, key, observed) : await recordedChange(context, observed, commit);
   const unchanged = changesNothing(body);
   const { content, items, columns, moduleSet } = observed;
   const count = columns === undefined ? items.length : nodeCount(columns);
@@ -178,21 +198,18 @@ async function importRead(
     await learnFromRevision(context, body);
     await forgetGuessedOrders(context.store, device);
     await recordImport(context.store, { device, observation, revision, unchanged });
+    await acceptUnmanaged(context.store, device, scope.scopeReport);
     await recordScope(context.store, device, scope.scopeReport);
   }
   if (unchanged) return { kind: "unchanged", device, items: count, ...scope };
   const [schema, record] = [await context.schemaOf(observed.moduleSet), await context.device(device)];
   const listed = importReport(before, schema, body);
   const report = columns === undefined ? listed : { ...listed, totals: { ...listed.totals, added: count } };
-  const changes = redactChanges(report.changes, schema, (node) => context.isSecret(record, node));
-  const stored = new Map((await context.store.services()).map((each) => [each.name, each]));
-  const services = report.services.map((each) => ({ ...each, ...fileOf(stored.get(each.service)) }));
   const profile = context.profileOf(record);
   const isWritten = !keeps && isWritable(profile.shell);
   const unrestorable = isWritten
     ? unrestorableLines(running.shown ?? treeOfContent(schema, read.text), before.items)
     : [];
-  const lists = { changes, services, ...(unrestorable.length > 0 && { unrestorable }) };
   return {
     kind: "imported",
     ...(unrestorable.length > 0 && { unrestorable: unrestorable.length }),
@@ -206,9 +223,65 @@ async function importRead(
     unfit: report.totals.unfit,
     affectedServices: affectedServices(report),
     evidence: report.evidence.length,
-    report: await context.store.documents.put(canonicalJson({ ...report, ...lists })),
+    report: await storeReport(context, observed, { ...report, ...(unrestorable.length > 0 && { unrestorable }) }),
     ...scope,
   };
+}
+
+/** Takes the device's modules and newly readable nodes, and keeps the rest of its desired configuration. */
+async function importBesideDrift(
+  context: ServerContext,
+  { device, observation, moduleSet, scope }: TypedObservation & { readonly scope: ScopeSummary },
+  drift: ImportDrift,
+  { mode, commit }: { readonly mode: "record" | "preview"; readonly commit: Parameters<typeof recordedChange>[2] },
+): Promise<ImportOutcome> {
+  const { store } = context;
+  const { items, unmanaged } = drift;
+  const observed = { device, observation, moduleSet, items };
+  const pending = await pendingRefusal(store, observed, "modules");
+  if (pending !== undefined) return { kind: "failed", device, code: "ChangePending", message: pending, ...scope };
+  const { before, body, recorded } =
+    mode === "preview"
+      ? await changeOfImport(context, commit.key, observed)
+      : await recordedChange(context, observed, commit);
+  const revision = recorded ?? (await store.currentRevision());
+  if (mode === "record") {
+    await learnFromRevision(context, body);
+    await acceptAllBut(context, { device, moduleSet, ...scope }, unmanaged);
+    await recordScope(store, device, scope.scopeReport);
+    await noteRollbacks(context, device, observation);
+    await recordCondition(store, { id: device, ...DRIFT, revision, observation });
+    await recordImported(store, device);
+  }
+  const taken = importReport(before, await context.schemaOf(moduleSet), body);
+  const report = { ...withUnfitNodes(drift.report, taken), ...(unmanaged.length > 0 && { unmanaged }) };
+  const counts = {
+    revision,
+    changed: taken.totals.added + taken.totals.changed,
+    unfit: report.totals.unfit,
+    affectedServices: affectedServices(report),
+  };
+  return {
+    kind: "drift",
+    device,
+    differences: drift.differences,
+    ...(!changesNothing(body) && { imported: counts }),
+    report: await storeReport(context, observed, report),
+    ...scope,
+  };
+}
+
+/** Redacts its secrets, and adds the file of each service. */
+async function storeReport(
+  context: ServerContext,
+  { device, moduleSet }: TypedObservation,
+  report: ImportReport,
+): Promise<string> {
+  const [schema, record] = [await context.schemaOf(moduleSet), await context.device(device)];
+  const changes = redactChanges(report.changes, schema, (node, text) => context.isSecret(record, node, text));
+  const byName = new Map((await context.store.services()).map((each) => [each.name, each]));
+  const services = report.services.map((each) => ({ ...each, ...fileOf(byName.get(each.service)) }));
+  return context.store.documents.put(canonicalJson({ ...report, changes, services }));
 }
 
 interface RecordedImport {
@@ -232,6 +305,7 @@ async function recordImport(store: GraphStore, { device, observation, revision, 
       observation,
     });
   }
+  noteComparison(store, device);
   await recordImported(store, device);
   // Revisions after the last one that changed this device are the same for it.
   const seen = unchanged ? await store.newestRevision({ kind: "device", id: device }) : revision;
@@ -253,22 +327,6 @@ async function withDesiredItems(context: ServerContext, running: TypedObservatio
   const { device, observation, moduleSet } = running;
   const desired = await context.imported(await context.device(device));
   return { device, observation, moduleSet, items: desiredItemsFor(desired, await context.schemaOf(moduleSet)) };
-}
-
-/** Below this share of changed or deleted nodes, a device with a new identity is taken to be the same one. */
-const OVERWRITTEN_SHARE = 1 / 4;
-
-async function overwriteRefusal(
-  context: ServerContext,
-  key: string,
-  observed: TypedObservation,
-): Promise<string | undefined> {
-  if (!(await isReplaced(context.store, observed.device))) return undefined;
-  const { before, body } = await changeOfImport(context, key, observed);
-  const { totals } = importReport(before, await context.schemaOf(observed.moduleSet), body);
-  return totals.changed + totals.removed <= before.items.size * OVERWRITTEN_SHARE
-    ? undefined
-    : replacedRefusal(await context.device(observed.device));
 }
 
 interface ImportChange {

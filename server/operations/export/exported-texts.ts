@@ -10,10 +10,12 @@ import { sortNaturally } from "../../../model/natural-order.ts";
 import { guessesSecrets } from "../../../plan/device/secrets/guessed-secrets.ts";
 import { readScopeReport } from "../../inventory/devices/import/device-scope.ts";
 import { failedReads } from "../../inventory/devices/reach.ts";
+import { overdueTest } from "../../inventory/devices/read-ages.ts";
 import { skippedReads } from "../../inventory/devices/skipped-reads.ts";
 import { findPlan } from "../../delivery/plans/find-plan.ts";
 import { readHeader, readSection } from "../../base/stored/plan-document.ts";
 import { notFound } from "../../base/request-error.ts";
+import { withPresentRules } from "../../inventory/running/version-tree.ts";
 import { shownTree } from "../../inventory/running/shown-tree.ts";
 import { creditedVersion } from "../../inventory/running/version-credit.ts";
 import { treeText } from "../../inventory/running/version-text.ts";
@@ -24,10 +26,20 @@ import { UnknownProfileError } from "../../base/profile-of.ts";
 export async function exportedDevices(context: ServerContext): Promise<readonly ExportedDevice[]> {
   const devices: ExportedDevice[] = [];
   const failed = failedReads(await context.store.conditions());
-  for (const record of sortNaturally(await context.store.everyDevice(), ({ name }) => name)) {
+  const records = await context.store.everyDevice();
+  const overdue = overdueTest(context.store, records);
+  for (const record of sortNaturally(records, ({ name }) => name)) {
     const { id, name, state } = record;
-    const named = { device: id, name, removed: state === "removed", readError: failed.get(id) };
-    devices.push({ ...named, ...(await lastRead(context, record)), ...(await fileFacts(context, record)) });
+    const named = {
+      device: id,
+      name,
+      removed: state === "removed",
+      paused: state === "paused",
+      readError: failed.get(id),
+    };
+    const read = await lastRead(context, record);
+    const isOverdue = overdue(id, read.readAt) !== undefined;
+    devices.push({ ...named, ...read, isOverdue, ...(await fileFacts(context, record)) });
   }
   return devices;
 }
@@ -54,7 +66,7 @@ export async function expectedText(context: ServerContext, plan: string, device:
   const { scopeReport } = await readObservation(read, section.observation);
   const { unmanaged = [] } = (await readScopeReport(store, scopeReport)) ?? {};
   const record = await context.device(section.device);
-  const shown = shownTree(tree, context.profileOf(record), "file");
+  const shown = shownTree(await withPresentRules(context, record.id, tree), context.profileOf(record), "person");
   const hidden = shown.hidden.map((path) => ({ path, reason: "may hold a secret" }));
   return {
     ...treeText(shown.tree, "text"),

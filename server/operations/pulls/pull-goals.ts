@@ -7,8 +7,8 @@ import type { Goal } from "../../../services/pull/pull-sources.ts";
 import { written } from "../../../services/put/memory/state-after.ts";
 import { storeEdit } from "../../base/stored/stored-edit.ts";
 import { compileStoredEdit } from "../../delivery/changes/edit.ts";
+import { resolveEdit } from "../../delivery/changes/edit-devices.ts";
 import { fileEdits } from "../../intent/services/overrides/file-edits.ts";
-import { findDevices } from "../../inventory/devices/find-device.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
 import { unlessRefused } from "./unless-refused.ts";
 
@@ -27,8 +27,9 @@ export async function compileLoad(
   { devices: given, ...load }: NonNullable<PullRequest["load"]>,
   actor: string,
 ): Promise<CompiledLoad> {
-  const devices = (await findDevices(context.store, given)).map(({ id }) => id);
-  const edit = await storeEdit(context.store, devices, { kind: "load", ...load, refusesUnmatched: true });
+  const resolved = await resolveEdit(context.store, given, { kind: "load", ...load, refusesUnmatched: true });
+  const devices = resolved.ids;
+  const edit = await storeEdit(context.store, devices, resolved.edit);
   const { proposal, warnings = [], terms } = await compileStoredEdit(context, edit, { actor });
   const notices = (terms?.notices ?? []).map(({ text }) => text);
   return {

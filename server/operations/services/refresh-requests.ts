@@ -2,10 +2,11 @@
 import type { StartedSubmission } from "../../../contract/api/common.ts";
 import type { RefreshServicesRequest, UpgradeServicesRequest } from "../../../contract/api/services/requests.ts";
 import type { SubmissionDocument } from "../../../contract/documents.ts";
-import { canonicalJson } from "../../../graph/canonical-json.ts";
 import type { Diagnostic } from "../../../model/diagnostic.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import type { ServiceState } from "../../../services/desired-state.ts";
+import { emptiedSelectorRemedy, emptiedSelectors } from "../../../services/inputs/instance-targets.ts";
+import type { PresentInputs } from "../../../services/inputs/outdated.ts";
 import { type OutdatedReason, remedyCommand } from "../../../services/inputs/outdated-reason.ts";
 import { isResource } from "../../../services/inputs/stored-text.ts";
 import {
@@ -15,9 +16,14 @@ import {
   startChange,
 } from "../../delivery/changes/start-change.ts";
 import { badRequest, notFound } from "../../base/request-error.ts";
+import { storeSubmission } from "../../base/stored/stored-submission.ts";
 import { findServices } from "../../intent/services/service-views.ts";
 import { definitionVersions } from "../../intent/services/lifecycle/definition-versions.ts";
-import { outdatedServices, writtenTargets } from "../../intent/services/lifecycle/outdated-services.ts";
+import {
+  outdatedServices,
+  readPresentInputs,
+  writtenTargets,
+} from "../../intent/services/lifecycle/outdated-services.ts";
 
 export async function refreshServices(
   context: ChangeContext,
@@ -27,19 +33,21 @@ export async function refreshServices(
   const { store } = context;
   const services = await findServices(store, names);
   const outdated = await outdatedServices(context, services);
+  const present = await readPresentInputs(store);
   const refresh: string[] = [];
   const unknown: string[] = [];
   const warnings: Diagnostic[] = [];
   for (const service of services) {
-    const { name, paused } = service;
+    const { name } = service;
     const reasons = outdated.get(name) ?? [];
     warnings.push(...reasons.filter(({ remedy }) => remedy !== "refresh").map((each) => staysOutdated(name, each)));
     if (names === undefined && !reasons.some(({ remedy }) => remedy === "refresh")) {
       if (service.details?.inputs === undefined) unknown.push(name);
       continue;
     }
-    if (names === undefined && paused) warnings.push(leftPaused(name));
-    else refresh.push(name);
+    const left = names === undefined ? await leftOut(context, service, present) : undefined;
+    if (left === undefined) refresh.push(name);
+    else warnings.push(left);
     if ((await writtenTargets(context, service)) === undefined) warnings.push(selectorUnknown(name));
   }
   if (unknown.length > 0) warnings.push(inputsUnknown(unknown));
@@ -75,9 +83,14 @@ export async function upgradeServices(
       `definition ${definition} has no instances; services that nest it follow with tenure service refresh`,
     );
   const behind = services.filter((each) => isInstance(each) && each.definition.document !== wanted.document);
-  const paused = new Set(names === undefined ? behind.filter((each) => each.paused) : []);
-  const refresh = behind.filter((each) => !paused.has(each)).map(({ name }) => name);
-  const warnings = [...paused].map(({ name }) => leftPaused(name));
+  const present = await readPresentInputs(store);
+  const refresh: string[] = [];
+  const warnings: Diagnostic[] = [];
+  for (const service of behind) {
+    const left = names === undefined ? await leftOut(context, service, present) : undefined;
+    if (left === undefined) refresh.push(service.name);
+    else warnings.push(left);
+  }
   return start(context, { refresh, repair, upgrade: { definition, version } }, { change, actor }, warnings);
 }
 
@@ -88,7 +101,7 @@ async function start(
   warnings: readonly Diagnostic[],
 ): Promise<StartedSubmission> {
   const submission: SubmissionDocument = { format: "tenure-submission/1", files: [], ...fields };
-  const document = await context.store.documents.put(canonicalJson(submission));
+  const document = await storeSubmission(context, submission);
   const started = await startChange(context, { kind: "put", document }, request);
   return warnings.length === 0 ? started : { ...started, warnings };
 }
@@ -97,8 +110,19 @@ function staysOutdated(name: string, reason: OutdatedReason): Diagnostic {
   return warning("service-outdated", `service ${name} stays outdated: ${reason.message}`, remedyCommand(name, reason));
 }
 
-function leftPaused(name: string): Diagnostic {
-  return warning("service-paused", `service ${name} is paused and is left out`, `tenure service resume ${name}`);
+/** Why a request that names no services skips this one, which would otherwise block the rest. */
+async function leftOut(
+  context: ChangeContext,
+  service: ServiceState,
+  present: PresentInputs,
+): Promise<Diagnostic | undefined> {
+  const { name, paused } = service;
+  if (paused)
+    return warning("service-paused", `service ${name} is paused and is left out`, `tenure service resume ${name}`);
+  const emptied = emptiedSelectors(service, await writtenTargets(context, service), present);
+  if (emptied.length === 0) return undefined;
+  const message = `service ${name} is left out, because no device matches ${emptied.join(" or ")}`;
+  return warning("service-outdated", message, emptiedSelectorRemedy(name));
 }
 
 function selectorUnknown(name: string): Diagnostic {

@@ -21,7 +21,6 @@ import { storeSubmission } from "../../base/stored/stored-submission.ts";
 import { refusePlaceholders } from "../../../services/review/placeholders.ts";
 import type { Submission } from "../../../contract/workflows.ts";
 import type { Diagnostic } from "../../../model/diagnostic.ts";
-import type { PlanReader } from "../../../contract/plan-reader.ts";
 
 export function putServices(
   context: ChangeContext & Partial<Pick<RequestContext, "repositories">>,
@@ -32,7 +31,7 @@ export function putServices(
   return startPut(context, request, { actor, commit: named });
 }
 
-export type PutRequest = Omit<PutServicesRequest, "commit" | "allowDiverged"> & PlanReader;
+export type PutRequest = Omit<PutServicesRequest, "commit" | "allowDiverged">;
 
 export async function startPut(
   context: ChangeContext,
@@ -63,7 +62,7 @@ export async function storePut(
     skipped,
     expect,
     isUnfiled: fromForm === true || undefined,
-    repair: requestedRepair(repair, allTargets),
+    repair: requestedRepair(repair ?? (directories === undefined ? undefined : false), allTargets),
     allTargets: change.includeDrift === "include" || allTargets,
   };
   const content = {

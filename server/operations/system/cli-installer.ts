@@ -29,8 +29,15 @@ export async function cliInstaller(version: string): Promise<Buffer> {
       files.set(join(target, relative(directory, path)), await readFile(path, "utf8"));
     }
   }
+  for (const name of await setUpFiles()) files.set(name, await readFile(join(packageRoot, name), "utf8"));
   const archive = await promisify(gzip)(JSON.stringify([...files]));
   return Buffer.from(installerScript(version, archive.toString("base64")));
+}
+
+/** The package's script that installs Python packages for `site compile --project`, and the files that it reads. */
+async function setUpFiles(): Promise<readonly string[]> {
+  const { files } = JSON.parse(await readFile(join(packageRoot, "package.json"), "utf8")) as { files: string[] };
+  return files.filter((name) => name.startsWith("scripts/") || name === ".python-version");
 }
 
 function installerScript(version: string, archive: string): string {

@@ -19,12 +19,13 @@ export function monitorPostgresCertificate(monitor: Monitor, url: ConnectionUrl)
 
 async function certificateAlerts(url: ConnectionUrl): Promise<readonly Alert[]> {
   const hosts = await unverifiedHosts(url);
-  if (hosts.length === 0) return [];
+  const [first] = hosts;
+  if (first === undefined) return [];
   return [
     {
       code: "postgres-unverified",
       severity: "warning",
-      message: `PostgreSQL is accepted without a verified certificate (sslmode=${url.sslMode}), so anyone on the network path can read and change Tenure's data`,
+      message: `PostgreSQL is accepted without a verified certificate (sslmode=${first.sslMode}), so anyone on the network path can read and change Tenure's data`,
       details: hosts.map(({ label }) => `host ${label}`),
       remedy: "set sslmode=verify-full in the URL, with sslrootcert=FILE for a private authority, and restart Tenure",
     },

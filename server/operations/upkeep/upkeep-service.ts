@@ -27,6 +27,9 @@ interface UpkeepOptions extends HoldContext {
   readonly clock: () => Date;
 }
 
+/** The names of backups count seconds. */
+const BACKUP_NAME_MS = 1000;
+
 export class UpkeepService {
   readonly #options: UpkeepOptions;
   readonly #log: Log;
@@ -56,11 +59,20 @@ export class UpkeepService {
   async run(task: UpkeepTask): Promise<string> {
     // History is not deleted while backups fail.
     if (task === "prune" && this.#options.settings.prune !== undefined) await this.run("backup");
+    return this.#runUnlessWithin(task, (this.#options.settings[task]?.every ?? 0) / 2);
+  }
+
+  /** For a prune on request, which may delete what no backup has yet. Undefined if backups are not configured. */
+  async backUpNow(): Promise<string | undefined> {
+    return this.#options.settings.backup && this.#runUnlessWithin("backup", BACKUP_NAME_MS);
+  }
+
+  #runUnlessWithin(task: UpkeepTask, pauseMs: number): Promise<string> {
     return this.#mutex.run(async () => {
       const { settings, clock } = this.#options;
-      const [every, last, now] = [settings[task]?.every, this.#log.table[task], clock()];
-      if (every === undefined || last === undefined) return "skipped: it is not configured";
-      if (Math.abs(now.getTime() - (last.succeededAt ?? 0)) < every / 2) return "skipped: it ran recently";
+      const [last, now] = [this.#log.table[task], clock()];
+      if (settings[task] === undefined || last === undefined) return "skipped: it is not configured";
+      if (Math.abs(now.getTime() - (last.succeededAt ?? 0)) < pauseMs) return "skipped: it ran recently";
       try {
         const summary = await this.#perform(task, now);
         await this.#log.record(() => ({ ...last, succeededAt: now.getTime(), error: undefined }));

@@ -8,6 +8,7 @@ import { concurrentChanges } from "../../delivery/changes/own-changes.ts";
 import { errorAnswer } from "../../base/request-error.ts";
 import { askFence, reportFacts } from "../../delivery/transactions/fence.ts";
 import { recordSaveIntent } from "../../delivery/transactions/save-state.ts";
+import { saveRefusal } from "../../delivery/transactions/unapproved-drift.ts";
 import type { CredentialGuard } from "../../inventory/credentials/credential-guard.ts";
 import { recordRead } from "../../inventory/running/record-read.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
@@ -42,6 +43,7 @@ export function workerService(context: ServerContext, fail?: (error: unknown) =>
     putDocuments: (contents) => documents.putAll(contents).catch(fail),
     claim: ({ transaction, device }) => unlessLost(() => transactions.claim(transaction, device)).catch(fail),
     fence: (question) => unlessLost(() => askFence(store, question)).catch(fail),
+    saveRefusal: (question) => saveRefusal(context, question).catch(fail),
     announceSave: (lock) => unlessLost(() => recordSaveIntent(store, lock)).catch(fail),
     holdsLock: (lock) => unlessLost(() => holdsLock(store, lock)).catch(fail),
     report: (claim, facts) => reportFacts(store, claim, facts).catch(fail),

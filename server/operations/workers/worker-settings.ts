@@ -7,10 +7,10 @@ import { RequestError } from "../../base/request-error.ts";
 
 export async function settingsForWorkers(
   { store, temporal, scope }: RequestContext,
-  providers: WorkerSettings["providers"],
+  { providers, payloadKey }: Pick<WorkerSettings, "providers" | "payloadKey">,
 ): Promise<WorkerSettings> {
   const { keyId } = await openSecretBox(store.paths.secretKeys);
-  return { ...THIS_BUILD, namespace: temporal.namespace, scope, providers, secretKey: keyId };
+  return { ...THIS_BUILD, namespace: temporal.namespace, scope, providers, secretKey: keyId, payloadKey };
 }
 
 /** 503, because workers of every release retry it like an outage. A 4xx would fail the device's step. */

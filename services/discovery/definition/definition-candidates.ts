@@ -6,7 +6,7 @@ import type { DefinitionDocument, Rule } from "../../documents/document-types.ts
 import { entriesOf, fieldText } from "../document-text.ts";
 import { type Skipped, defect } from "../findings.ts";
 import type { Candidate } from "../trials.ts";
-import { type ReadObject, type ResourceSource, readObjects } from "../resource-candidates.ts";
+import { ON_REMOVE, type ReadObject, type ResourceSource, readObjects } from "../resource-candidates.ts";
 import { resourceTable } from "./match-resource.ts";
 import { type RuleSource, ruleTables } from "./match-rule.ts";
 import { parameterValue } from "./parameter-values.ts";
@@ -137,7 +137,9 @@ function candidateOf(definition: DefinitionDocument, match: Match, unknowns: rea
   const parameters = parameterValue(match, unknowns, definition.parameters);
   const given = new Map(entriesOf(parameters));
   if (!requiredParameters(definition).every((name) => given.has(name))) return [];
-  const { name: kind, version } = definition;
+  const { name: kind, version, resources = [] } = definition;
+  // A template's resource may state one field of an object, and `delete-object` would delete all of it.
+  const onRemove = resources.length === 0 ? ON_REMOVE : "";
   return [
     {
       kind,
@@ -146,6 +148,7 @@ function candidateOf(definition: DefinitionDocument, match: Match, unknowns: rea
       body:
         fieldText("definition", kind) +
         fieldText("version", version) +
+        onRemove +
         (parameters === undefined ? "" : fieldText("parameters", parameters)),
       nodes: [...new Set(match.flatMap(({ nodes }) => nodes))],
     },

@@ -1,6 +1,7 @@
 /** Health checks as users write them: in a check file, a service definition or an API request. */
 import { z } from "zod";
 import { parseDuration } from "../../../model/duration.ts";
+import { GAIN_FORMS, STATEMENT_FORMS, isStatement } from "../../../plan/state/stated-losses.ts";
 import { readCondition } from "../../compile/condition.ts";
 
 /** Undefined unless the text is a duration; unlike other durations, it may be `0s`. */
@@ -27,6 +28,18 @@ const PREFIX = "expected a prefix such as 192.0.2.0/24 or 192.0.2.0/24@VRF";
 const cidr = z.union([z.cidrv4(), z.cidrv6()]);
 const prefix = name.refine((each) => cidr.safeParse(each.replace(/@.+/su, "")).success, PREFIX);
 const TOLERANCE = "expected a whole number from 0 to 100";
+
+export const expectLossSchema = z
+  .array(text(100).refine(isStatement, `expected ${STATEMENT_FORMS}`))
+  .min(1)
+  .max(100)
+  .describe("The prefixes, peers and ports whose loss is intended. No check fails for them.");
+
+export const expectGainSchema = z
+  .array(text(100).refine(isStatement, `expected ${GAIN_FORMS}`))
+  .min(1)
+  .max(100)
+  .describe("The prefixes that may be newly advertised to external peers, and the peers that may be sent any.");
 
 /** The fields of a state check for a table whose prefixes are not listed. */
 export const countFields = {
@@ -67,6 +80,10 @@ const common = {
     .exactOptional()
     .describe("Names or selectors. Default: all devices of the plan."),
 };
+
+export const checkTimingSchema = z
+  .strictObject({ delay: duration.exactOptional(), settle: duration.exactOptional(), hold: duration.exactOptional() })
+  .describe("The times of the default state check. With `hold`, it does not wait for evidence.");
 
 /** Those that a service may state. */
 export const CHECK_NAMES = ["interfaces", "bgp", "resources", "interface", "bgp-peer", "bgp-prefixes", "path"] as const;

@@ -97,6 +97,7 @@ export function assertYields(
       onRemove: each.onRemove,
       ...chainOf(each),
       ...(known?.kept && { kept: true }),
+      ...(known?.replaces && { replaces: true }),
       ...(known?.erased && { erased: known.erased }),
     });
     if (isHeld) continue;

@@ -308,6 +308,7 @@ export function linksEqual(a: ServiceLink | undefined, b: ServiceLink): boolean 
     a.scope === b.scope &&
     a.onRemove === b.onRemove &&
     a.kept === b.kept &&
+    a.replaces === b.replaces &&
     a.chain?.join() === b.chain?.join() &&
     erasedText(a) === erasedText(b) &&
     a.implied === b.implied &&

@@ -4,7 +4,7 @@
  */
 import { pathsAndAncestors } from "../../../model/path.ts";
 import type { ServiceLink } from "../../desired-state.ts";
-import type { Explanation } from "../explanation.ts";
+import type { Explanation, Keeper } from "../explanation.ts";
 import { itemValue, needsNode } from "./assert-yields.ts";
 import type { DeviceDraft } from "./device-draft.ts";
 
@@ -28,7 +28,7 @@ export function keepNodes(
   }
   for (const { device, path, service } of owned) {
     const present = draft.item(path);
-    const keepers = ownersOf(draft, path).map((link) => ({ service: link.service, relation: link.relation, path }));
+    const keepers = keepersOf(draft, path);
     explain.push({
       kind: "kept",
       device,
@@ -41,6 +41,10 @@ export function keepNodes(
       setBy: present?.setBy,
     });
   }
+}
+
+export function keepersOf(draft: DeviceDraft, path: string): readonly Keeper[] {
+  return ownersOf(draft, path).map(({ service, relation }) => ({ service, relation, path }));
 }
 
 function ownersOf(draft: DeviceDraft, path: string): readonly ServiceLink[] {

@@ -14,6 +14,7 @@ import {
   type Field,
   dataKey,
   isList,
+  isMap,
   isSameData,
   member,
   parseFieldName,
@@ -43,6 +44,11 @@ export interface Proposals {
 /** `taken` has the names that a new service cannot have. */
 export function proposeChanges(goal: Goal, sources: PullSources, taken: readonly string[]): Promise<Proposals> {
   return new Proposer(goal, sources, taken).run();
+}
+
+function statesAll(whole: Field, part: Field): boolean {
+  if (!isMap(whole) || !isMap(part)) return isSameData(whole, part);
+  return Object.keys(part).every((key) => statesAll(member(whole, key), member(part, key)));
 }
 
 class Proposer {
@@ -139,7 +145,10 @@ class Proposer {
     if (best === undefined || (!isOverridden && best.splits.length === 0 && isSameData(best.document, stored)))
       return [];
     for (const split of outcomes.flatMap(({ splits }) => splits)) this.#taken.add(textMember(split, "name"));
-    return [{ service: service.name, stored, outcomes: [...distinct.values()] }];
+    // Another document may now imply a value, but not own it. The stored one is then longer, and still right.
+    const staysRight = !isOverridden && best.splits.length === 0 && statesAll(stored, best.document);
+    const unchanged = staysRight ? [{ document: stored, splits: [] }] : [];
+    return [{ service: service.name, stored, outcomes: [...distinct.values(), ...unchanged] }];
   }
 
   #combined(service: ServiceState, stored: DataMap, byDevice: ReadonlyMap<DeviceId, readonly Wording[]>): Outcome[] {

@@ -82,7 +82,9 @@ function isComplete({ errors, preconditions }: MappedResource): boolean {
 
 function secretError({ setting, items }: MappedSetting<PlacedSetting>, target: CompileTarget): Diagnostic | [] {
   const isSecret = ({ schema }: ResourceItem): boolean =>
-    [schema, ...(schema.kind === "list" ? schema.keys : []), ...keysAbove(schema)].some(target.isSecret);
+    [schema, ...(schema.kind === "list" ? schema.keys : []), ...keysAbove(schema)].some((each) =>
+      target.isSecret(each),
+    );
   const message = "a notation cannot have a secret; state it in spec or native";
   return items.some(isSecret)
     ? fieldError("InvalidArgument", `notation.${setting.family}`, setting.position, message)

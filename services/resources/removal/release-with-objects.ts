@@ -6,7 +6,7 @@ import { namesText } from "../../../plan/text/value-text.ts";
 import { labelOf } from "../../../resources/effects/wording.ts";
 import type { ModelFamily } from "../../../resources/family.ts";
 import { isLogical, isPhysicalPort } from "../../../resources/objects/logical-objects.ts";
-import { cachedReader, subjectKey } from "../../../resources/read-resources.ts";
+import { cachedReader, subjectIn } from "../../../resources/read-resources.ts";
 import type { DesiredState, ServiceLink } from "../../desired-state.ts";
 import type { DeviceDraft } from "../../ownership/draft/device-draft.ts";
 import { release } from "../../ownership/draft/release.ts";
@@ -68,9 +68,7 @@ function remainderWarnings(
   const read = cachedReader(family, { schema: draft.schema, desired: draftView(draft) }, leaving);
   const kept = new Set(explanations.flatMap(({ kind, path }) => (kind === "kept" ? path : [])));
   return adopted.flatMap(({ change, ...object }): Diagnostic | [] => {
-    const { found, unread } = read(object.kind, {});
-    const key = subjectKey(object.kind, object);
-    const nodes = (found.get(key) ?? unread.find((each) => subjectKey(object.kind, each) === key))?.nodes ?? [];
+    const nodes = subjectIn(read(object.kind, {}), object.kind, object)?.nodes ?? [];
     const [entry, ...parts] = nodes.map(({ text }) => text);
     if (entry === undefined) return [];
     const isExplained = kept.has(entry) || draft.linksAtOrBelow(entry).some(({ relation }) => relation === "owns");

@@ -18,11 +18,16 @@ export const openconfig: StateModel = {
       keys: [name],
       value: enabled ? "UP" : "DOWN",
     })),
-  sessionState: ({ vrf, instance = "BGP", address }, state) => [
+  sessionState: ({ vrf, instance = "BGP", address }, state, holdSeconds) => [
     {
       path: `${INSTANCE}/protocols/protocol/bgp/neighbors/neighbor/state/session-state`,
       keys: [vrf, "BGP", instance, address],
       value: state.toUpperCase(),
+    },
+    {
+      path: `${INSTANCE}/protocols/protocol/bgp/neighbors/neighbor/timers/state/negotiated-hold-time`,
+      keys: [vrf, "BGP", instance, address],
+      value: String(holdSeconds),
     },
   ],
 };

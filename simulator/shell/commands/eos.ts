@@ -14,7 +14,7 @@ show configuration sessions [detail]
 show session-config
 show (bgp|isis) neighbors vrf all
 show (ip bgp neighbors|ipv6 bgp peers) H (routes|advertised-routes|received-routes) vrf W
-show (ip|ipv6) bgp summary vrf W
+show (ip|ipv6) bgp [summary] vrf W
 show ip route [vrf W] P
 show ip ospf neighbor vrf all
 show port-channel [summary|dense]

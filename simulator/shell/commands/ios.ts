@@ -14,8 +14,8 @@ show vtp (status|password)
 vtp primary [vlan]
 show etherchannel summary
 show ip bgp all neighbors
-show bgp (ipv4|ipv6) unicast neighbors [H [routes|advertised-routes|received-routes]]
-show bgp (vpnv4|vpnv6) unicast (all neighbors|vrf W neighbors H [routes|advertised-routes|received-routes])
+show bgp (ipv4|ipv6) unicast [neighbors [H [routes|advertised-routes|received-routes]]]
+show bgp (vpnv4|vpnv6) unicast (all neighbors|vrf W [neighbors H [routes|advertised-routes|received-routes]])
 show ip route [vrf W] A A
 show vrf
 show ip ospf neighbor

@@ -21,7 +21,8 @@ export const NEIGHBOR_COMMANDS: readonly ExecCommand[] = [
   [/^show bgp (\w+) unicast(?: vrf (\S+))? neighbors ([\da-f]*[.:]\S*)$/iu, withPeers(iosOnePeer)],
   [/^show (ip|ipv6) bgp summary vrf (\S+)$/u, withPeers(eosSummary)],
   [/^show bgp .*routes$/u, withPeers(() => "\nTotal number of prefixes 0 ")],
-  [/^show ip(?:v6)? bgp .*routes vrf (\S+)$/u, withPeers(eosEmptyTable)],
+  [/^show bgp \w+ unicast(?: vrf \S+)?$/u, withPeers(() => "")],
+  [/^show ip(?:v6)? bgp (?:.*routes )?vrf (\S+)$/u, withPeers(eosEmptyTable)],
   [/^show (?:ip ospf neighbor|isis neighbors)(?: vrf all)?$/u, () => ""],
   [/^show lldp neighbors$/u, lldpNeighbors],
 ];

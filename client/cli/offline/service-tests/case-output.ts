@@ -1,6 +1,7 @@
 /** The text of an expected file. It has no positions and no fingerprints, so only a change of behaviour changes it. */
 import serialize from "canonicalize";
 import { compareText } from "../../../../model/compare-text.ts";
+import { FIXED_REASONS } from "../../../../plan/review/notes.ts";
 import type { DeviceResult } from "../../../../services/documents/rules/rule-types.ts";
 import type { Explanation } from "../../../../services/ownership/explanation.ts";
 import type { PutInstance } from "../../../../services/ownership/propose.ts";
@@ -87,7 +88,11 @@ function changeLine(each: Explanation): string {
         ),
         ...each.referrers.map((holder) => `${holder} ${HOLDING[each.reason] ?? ""}`),
       ];
-      const reason = each.reason === "released" ? "released by service remove --keep" : each.reason;
+      // Users' expected files have `on-remove-keep` as it is.
+      const reason =
+        each.reason === "on-remove-keep" || each.reason === "linked"
+          ? each.reason
+          : (FIXED_REASONS[each.reason] ?? each.reason);
       const why = keepers.length === 0 ? reason : keepers.join("; ");
       const value = each.value === undefined ? "" : ` at ${valueText(each.value)}`;
       const setter = each.setBy === undefined ? "" : `; set by ${setByText(each.setBy)}`;

@@ -40,7 +40,7 @@ function firstOf(lines: readonly string[]): readonly string[] {
 }
 
 export function Findings({ probed: { request, report } }: { readonly probed: Probed }): ReactNode {
-  const { discovery, scope, commitClass } = report;
+  const { discovery, commitClass } = report;
   const labels = Object.entries(request.labels ?? {}).map((pair) => pair.join("="));
   const guessesSecrets = report.provider === "cli" && commitClass === "read-only";
   const warnings = [
@@ -64,11 +64,6 @@ export function Findings({ probed: { request, report } }: { readonly probed: Pro
           Labels: labels.join(", ") || undefined,
           "A failed change": commitClass === undefined || discovery.isTimerUnknown ? "unknown" : UNDO[commitClass],
         }}
-      />
-      <Notice
-        tone="warn"
-        title="These values look like secrets, and will be stored in clear text"
-        lines={firstOf(scope?.possibleSecrets ?? [])}
       />
       <Notice tone="warn" title="Warnings" lines={firstOf(warnings)} />
     </>

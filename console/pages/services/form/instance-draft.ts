@@ -50,6 +50,20 @@ export function isResourceDraft({ others }: Pick<Draft, "others">): boolean {
   return others["kind"] !== "service";
 }
 
+export type Consent = "allRoutes" | "wait";
+
+/** The fields beside `spec` that the document may set to true. A template has them in its definition. */
+export function consentsOf(draft: Draft): readonly Consent[] {
+  if (!isResourceDraft(draft)) return [];
+  const { kind } = draft.others;
+  return kind === "BGPPeer" || kind === "BGPDynamicPeer" ? ["allRoutes", "wait"] : ["wait"];
+}
+
+export function withConsent({ others }: Draft, name: Consent, isGiven: boolean): Pick<Draft, "others"> {
+  const rest = Object.fromEntries(Object.entries(others).filter(([key]) => key !== name));
+  return { others: isGiven ? { ...rest, [name]: true } : rest };
+}
+
 /** The typed name. A resource without one is named after its object and first target: `vlan-40-sw1`. */
 export function serviceName(draft: Draft): string {
   if (draft.name.trim() !== "" || !isResourceDraft(draft)) return draft.name.trim();

@@ -10,6 +10,7 @@ import { Sentence, Text } from "../../../components/text.tsx";
 import { type RequestDetails, RequestFields, requestBody } from "../../changes/request-fields.tsx";
 import type { Permissions } from "../../propose/checked-request.ts";
 import { RefusalOptions } from "../../propose/permission-fields.tsx";
+import { ConsentFields } from "./consent-fields.tsx";
 import { Field, Problems, fieldId, pathLabel, useControl } from "./field.tsx";
 import { yamlText } from "./form-values.ts";
 import { type Draft, type Problem, draftOf, isResourceDraft, serviceName, targetsOf } from "./instance-draft.ts";
@@ -66,7 +67,7 @@ export function InstanceForm({ form, devices }: FormProps): ReactNode {
             <InstanceFields draft={draft} isNew={isNew} onChange={change} />
           </Card>
           <Card title={isResource ? "Settings" : "Parameters"}>
-            <div className="padded">
+            <div className="stack padded">
               <ParameterForm
                 schema={schema}
                 secretNames={isResource ? undefined : form.secretParameters}
@@ -76,6 +77,7 @@ export function InstanceForm({ form, devices }: FormProps): ReactNode {
                   change({ parameters });
                 }}
               />
+              <ConsentFields draft={draft} onChange={change} />
             </div>
           </Card>
           <Card title="Request">

@@ -11,7 +11,7 @@ export const RESULT_WORDS = { pass: "pass", fail: "fail", "not-applicable": "not
 
 export const NO_DEVICE = "The rule selects none of the devices.";
 
-const CHECK_RUNNING = "To check the running configuration: tenure compliance --running";
+const CHECK_RUNNING = "To check the running configuration: tenure compliance";
 
 export function oneLine(text: string): string {
   return text
@@ -46,11 +46,12 @@ export function driftLines({ drifted, unverified = [], reads = [] }: ComplianceR
   ];
 }
 
-export function verdictLine({ rules, totals, revision }: ComplianceReport): string {
+export function verdictLine({ rules, totals, revision, reads }: ComplianceReport): string {
   if (rules.length === 0) return `Nothing was checked: there are no compliance rules at revision ${String(revision)}.`;
-  if (totals.fail > 0) return `Not compliant: ${countsText(totals)}.`;
-  if (totals.unknown > 0) return `Compliance is unknown: ${countsText(totals)}.`;
-  if (totals.pass > 0) return `Compliant${totals.waived > 0 ? " with waivers" : ""}: ${countsText(totals)}.`;
+  const scope = reads === undefined ? " (desired state only)" : "";
+  if (totals.fail > 0) return `Not compliant${scope}: ${countsText(totals)}.`;
+  if (totals.unknown > 0) return `Compliance is unknown${scope}: ${countsText(totals)}.`;
+  if (totals.pass > 0) return `Compliant${totals.waived > 0 ? " with waivers" : ""}${scope}: ${countsText(totals)}.`;
   if (totals.notApplicable > 0) return `No rule applies: ${countsText(totals)}.`;
   return "Nothing was checked: no rule selects these devices.";
 }
@@ -67,10 +68,10 @@ export function originText(
   { version, readAt }: Pick<DeviceResultView, "version" | "readAt">,
   zone: string,
 ): string {
-  if (readAt !== undefined) return `in version ${String(version)}, last read ${timeIn(zone, readAt)}`;
   if (introduced === undefined) {
-    if (untraced === undefined) return "origin unknown";
-    return `present since revision ${String(untraced.since)} or earlier; ${UNTRACED[untraced.reason]}`;
+    if (untraced !== undefined)
+      return `present since revision ${String(untraced.since)} or earlier; ${UNTRACED[untraced.reason]}`;
+    return readAt === undefined ? "origin unknown" : `in version ${String(version)}, last read ${timeIn(zone, readAt)}`;
   }
   const { revision, time, cause, plan, author, agent, requestedBy, title, approvers, beforeRule } = introduced;
   return [

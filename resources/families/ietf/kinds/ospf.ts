@@ -1,5 +1,7 @@
-import { type Capability, ownedNodesOnly } from "../../../family.ts";
+import { type AdjacencySettings, type Capability, ownedNodesOnly } from "../../../family.ts";
 import { type OspfSpec, ospfKind } from "../../../kinds/routing.ts";
+import { adjacenciesIn, defaultNetwork, ospfTimers } from "../../../mapping/adjacency.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { type AreaModel, setInterfaces } from "../../../mapping/ospf-areas.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
 import { processNameFor, withProcess } from "../../../mapping/stated-names.ts";
@@ -74,5 +76,20 @@ export const ospfCapability: Capability<OspfSpec> = {
     }
   },
   delete: ownedNodesOnly,
+  adjacencies: (process) => adjacenciesIn(process, MODEL, readAdjacency),
   unsupported,
 };
+
+function readAdjacency(entry: ConfigNode, area: ConfigNode): AdjacencySettings {
+  const type = area.value("area-type") ?? "";
+  return {
+    ...ospfTimers({
+      network: entry.value("interface-type") ?? defaultNetwork(entry.key),
+      hello: entry.number("hello-interval"),
+      dead: entry.number("dead-interval"),
+    }),
+    areaType: (["nssa", "stub"] as const).find((each) => type.includes(each)) ?? "normal",
+    authentication: entry.exists("authentication") ? "key chain" : "none",
+    ignoresMtu: entry.value("mtu-ignore") === "true",
+  };
+}

@@ -1,9 +1,18 @@
 import { processNameFor, withProcess } from "../../../mapping/stated-names.ts";
-import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
+import {
+  type Adjacencies,
+  type AdjacencySettings,
+  type Capability,
+  type Found,
+  type ResourceRequest,
+  type Unread,
+  ownedNodesOnly,
+} from "../../../family.ts";
 import { named } from "../../../kinds/kind.ts";
 import { addressBits } from "../../../../model/values/address-bits.ts";
 import { areaId } from "../../../kinds/notation.ts";
 import { type OspfInterface, type OspfSpec, withoutUnitZero } from "../../../kinds/routing.ts";
+import { areaTypeOf, defaultNetwork, ospfTimers } from "../../../mapping/adjacency.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { allInterfaces, interfaceNamed, nameOf, native, prefixesOf, typeAndNumber, vrfOf } from "../native.ts";
 import { type Statement, splitStatements, statementFor, statementsOf } from "../network-statements.ts";
@@ -49,6 +58,7 @@ export const ospfCapability: Capability<OspfSpec> = {
     if (!native(root).supports(PROCESSES)) refuseSecondPassive(request, process, passive);
   },
   delete: ownedNodesOnly,
+  adjacencies: ({ nodes: [process] }, root) => (process === undefined ? new Map() : adjacenciesOf(root, process)),
   notes: {
     process: "a number; default: the lowest free one",
     areas: "`ip ospf N area` on the interface; 16.9: one passive interface",
@@ -263,4 +273,39 @@ function readProcess(root: ConfigNode, process: ConfigNode): Found<OspfSpec> | U
     { spec, nodes },
     { "areas.interfaces.passive": isPassiveByDefault(process) && "it has passive-interface default" },
   );
+}
+
+function adjacenciesOf(root: ConfigNode, process: ConfigNode): Adjacencies {
+  const ospf = { process, statements: statementsOf(process) };
+  return new Map(
+    allInterfaces(root).flatMap((port) => {
+      const id = areaOf(root, ospf, port);
+      if (id === undefined) return [];
+      const area = process.entries("area").find(({ key }) => areaId(key) === areaId(id)) ?? process.at("area", id);
+      return [[nameOf(port), readAdjacency(port, area)] as const];
+    }),
+  );
+}
+
+/** That of the interface wins over that of its area. */
+function authenticationOf(...nodes: readonly ConfigNode[]): AdjacencySettings["authentication"] {
+  const stated = nodes.map((node) => node.at("authentication")).find((each) => each.exists());
+  if (stated === undefined || stated.exists("null")) return "none";
+  if (stated.exists("key-chain")) return "key chain";
+  return stated.exists("message-digest") ? "md5" : "simple";
+}
+
+function readAdjacency(port: ConfigNode, area: ConfigNode): AdjacencySettings {
+  const settings = settingsOf(port);
+  const stated = settings.value("network") ?? settings.at("network").children()[0]?.name;
+  const network = stated ?? defaultNetwork(nameOf(port));
+  const dead = settings.number("dead-interval");
+  const hasOtherDead = dead === undefined && settings.exists("dead-interval");
+  return {
+    ...(hasOtherDead ? { network } : ospfTimers({ network, hello: settings.number("hello-interval"), dead }, true)),
+    // The releases differ in where they keep the settings of an area.
+    areaType: area.supports("stub") ? areaTypeOf(area) : undefined,
+    authentication: area.supports("authentication") ? authenticationOf(settings, area) : undefined,
+    ignoresMtu: settings.exists("mtu-ignore") && settings.value("mtu-ignore") !== "false",
+  };
 }

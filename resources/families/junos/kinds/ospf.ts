@@ -1,7 +1,8 @@
-import { type Capability, ownedNodesOnly } from "../../../family.ts";
+import { type AdjacencySettings, type Capability, ownedNodesOnly } from "../../../family.ts";
 import { named } from "../../../kinds/kind.ts";
 import { areaId } from "../../../kinds/notation.ts";
 import { type OspfSpec, ospfKind } from "../../../kinds/routing.ts";
+import { adjacenciesIn, areaTypeOf, defaultNetwork, ospfTimers } from "../../../mapping/adjacency.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { type AreaModel, setInterfaces } from "../../../mapping/ospf-areas.ts";
 import { flagLeaf, numberLeaf, plainFields } from "../../../mapping/plain-fields.ts";
@@ -66,6 +67,8 @@ export const ospfCapability: Capability<OspfSpec> = {
       );
   },
   delete: ownedNodesOnly,
+  adjacencies: (process, root) =>
+    adjacenciesIn(process, MODEL, (entry, area) => (inGroups(root, area).length > 0 ? {} : readAdjacency(entry, area))),
   lacks: { process: "a Junos routing instance has one process, without a name" },
   notes: { routerId: "shared with BGP" },
 };
@@ -90,4 +93,20 @@ function readOspf(root: ConfigNode, { node, vrf }: Instance): Read<OspfSpec> {
     { vrf, routerId: node.value(ROUTER_ID), areas: areas.filter(({ interfaces }) => interfaces.length > 0) },
   );
   return unreadIfAbsent(found, { routerId: inheritedFrom(root, node.at(ROUTER_ID)) });
+}
+
+function readAdjacency(entry: ConfigNode, area: ConfigNode): AdjacencySettings {
+  const type = entry.value("interface-type");
+  const network = type === "p2p" ? "point-to-point" : (type ?? defaultNetwork(entry.key));
+  return {
+    ...ospfTimers({ network, hello: entry.number("hello-interval"), dead: entry.number("dead-interval") }, true),
+    areaType: areaTypeOf(area),
+    authentication: authenticationOf(entry),
+  };
+}
+
+function authenticationOf(entry: ConfigNode): AdjacencySettings["authentication"] {
+  if (entry.entries("authentication/md5").length > 0) return "md5";
+  if (entry.exists("authentication/simple-password")) return "simple";
+  return entry.exists("authentication") ? "key chain" : "none";
 }

@@ -1,6 +1,7 @@
-import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
+import { type AdjacencySettings, type Capability, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
 import { areaId } from "../../../kinds/notation.ts";
 import { type OspfInterface, type OspfSpec, ospfKind } from "../../../kinds/routing.ts";
+import { adjacenciesIn, defaultNetwork, ospfTimers } from "../../../mapping/adjacency.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { type AreaModel, setInterfaces } from "../../../mapping/ospf-areas.ts";
 import { takeIndex } from "../../../mapping/next-hops.ts";
@@ -69,6 +70,7 @@ export const ospfCapability: Capability<OspfSpec> = {
     }
   },
   delete: ownedNodesOnly,
+  adjacencies: (process) => adjacenciesIn(process, MODEL, readAdjacency),
 };
 
 /** `present` are the protocols of the VRF. One without settings is used unless the document states another. */
@@ -127,4 +129,13 @@ function setInterface(
     isSo ? entry.value("config/network-type") : pointToPoint ? POINT_TO_POINT : "BROADCAST_NETWORK",
   );
   return entry;
+}
+
+function readAdjacency(entry: ConfigNode): AdjacencySettings {
+  const type = localValue(entry, "config/network-type");
+  return ospfTimers({
+    network: type?.replace("_NETWORK", "").replaceAll("_", "-").toLowerCase() ?? defaultNetwork(nameOf(entry)),
+    hello: entry.number("timers/config/hello-interval"),
+    dead: entry.number("timers/config/dead-interval"),
+  });
 }

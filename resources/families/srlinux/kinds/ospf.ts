@@ -1,6 +1,7 @@
-import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
+import { type AdjacencySettings, type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
 import { named } from "../../../kinds/kind.ts";
 import type { OspfSpec } from "../../../kinds/routing.ts";
+import { adjacenciesIn, areaTypeOf, ospfTimers } from "../../../mapping/adjacency.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { type AreaModel, setInterfaces } from "../../../mapping/ospf-areas.ts";
 import { processNameFor, withProcess } from "../../../mapping/stated-names.ts";
@@ -65,6 +66,7 @@ export const ospfCapability: Capability<OspfSpec> = {
     }
   },
   delete: ownedNodesOnly,
+  adjacencies: (process) => adjacenciesIn(process, MODEL, readAdjacency),
   layoutSchema: ospfLayout,
   notes: { process: "default tenure", routerId: "required, unless the network instance has one" },
 };
@@ -112,4 +114,16 @@ function readOspf(instance: ConfigNode, ospf: ConfigNode): Found<OspfSpec> | Unr
       PROCESS,
     );
   return { ...named("", vrf), nodes: [ospf], reason: "it is disabled, or has no interfaces" };
+}
+
+function readAdjacency(entry: ConfigNode, area: ConfigNode): AdjacencySettings {
+  return {
+    ...ospfTimers({
+      network: entry.effective("interface-type"),
+      hello: entry.number("hello-interval"),
+      dead: entry.number("dead-interval"),
+    }),
+    areaType: areaTypeOf(area),
+    authentication: entry.exists("authentication/keychain") ? "key chain" : "none",
+  };
 }

@@ -1,4 +1,5 @@
 /** The facts behind the warnings of a stored plan. */
+import type { StoredText } from "../../../../model/coded-text.ts";
 import type { ProposalDocument } from "../../../../contract/documents.ts";
 import { sharedDocument } from "../../../../graph/documents/shared-documents.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
@@ -28,9 +29,10 @@ export async function shownForUnread(
   store: GraphStore,
   { header, contents }: { readonly header: PlanHeader; readonly contents: string | undefined },
   device: { readonly id: DeviceId; readonly name: string },
-): Promise<readonly string[] | undefined> {
+): Promise<readonly StoredText[] | undefined> {
   if (header.unread === undefined) return [];
   const stored = contents === undefined ? undefined : await planContents(store, { contents });
-  if (stored?.unreadChanges === undefined) return parseUnreadChanges(header.notices ?? [], device.name);
+  if (stored?.unreadChanges === undefined)
+    return parseUnreadChanges(header.notices ?? [], device.name)?.map((message) => ({ message }));
   return changesShownFor(stored.unreadChanges, device.id);
 }

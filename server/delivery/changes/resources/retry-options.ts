@@ -10,15 +10,40 @@ import type { ServiceState } from "../../../../services/desired-state.ts";
 import { monitoredResources } from "../../../../analysis/health/assign-checks.ts";
 
 /** Permissions, such as that to change management access, were given for one plan and are not kept. */
-type KeptOptions = Partial<Pick<PlanOptions, "policy" | "checks" | "serviceChecks" | "rollout" | "agent">>;
+type KeptOptions = Partial<
+  Pick<
+    PlanOptions,
+    | "policy"
+    | "checks"
+    | "checkTiming"
+    | "serviceChecks"
+    | "expectLoss"
+    | "expectGain"
+    | "stateCheck"
+    | "rollout"
+    | "agent"
+  >
+>;
 
 /** None if the revision was only recorded, or has been pruned. */
 export async function originalOptions(store: GraphStore, revision: number): Promise<KeptOptions> {
   const cause = (await store.revision(revision))?.cause;
   const view = cause?.kind === "change" ? await store.plan(cause.plan) : undefined;
   if (view === undefined) return {};
-  const { policy, checks, serviceChecks, rollout, agent } = (await planContents(store, view.plan)).options;
-  return { policy, checks, serviceChecks, rollout, ...(agent && { agent }) };
+  const { policy, checks, checkTiming, serviceChecks, expectLoss, expectGain, stateCheck, rollout, agent } = (
+    await planContents(store, view.plan)
+  ).options;
+  return {
+    policy,
+    checks,
+    ...(checkTiming && { checkTiming }),
+    serviceChecks,
+    ...(expectLoss && { expectLoss }),
+    ...(expectGain && { expectGain }),
+    ...(stateCheck === "skip" && { stateCheck }),
+    rollout,
+    ...(agent && { agent }),
+  };
 }
 
 /** The services that another request's plan may include. The others get a plan of their own. */

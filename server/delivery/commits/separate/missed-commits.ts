@@ -1,11 +1,11 @@
-/** The merged commits that were approved, but missed their window or found a device down. Desired state lacks them. */
-import { type DeviceOutcome, PlanState } from "../../../../contract/plan-state.ts";
+/** The merged commits that were approved, but missed their window or failed. Desired state lacks them. */
+import { PlanState } from "../../../../contract/plan-state.ts";
 import type { PlanView } from "../../../../graph/reads.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import type { CacheContext } from "../../../base/caches.ts";
 import { OUTSTANDING_BY_ORIGIN } from "../../../base/stored/groups/groupings.ts";
 import { plansBy } from "../../../base/stored/groups/plans-by.ts";
-import { approvedHold, isLifted, unmetHold } from "../../plans/holds/holds.ts";
+import { approvedHold, isLifted } from "../../plans/holds/holds.ts";
 import { planSubject } from "../../../base/stored/plan-subject.ts";
 import { committedRevision, unlessPruned } from "../../../base/stored/stored-plan.ts";
 import { isSamePut } from "../../../base/stored/origins.ts";
@@ -44,23 +44,11 @@ async function missedCommits(context: CacheContext, origins: readonly string[]):
   return [...found.values()];
 }
 
-/**
- * A change that failed by its own fault is not missed while a later commit may send it, because that may be its correction.
- * A refresh without an approval counts as the plan that it replaces.
- */
+/** A refresh without an approval counts as the plan that it replaces. */
 async function wasMissed(store: GraphStore, view: PlanView): Promise<boolean> {
   const hold = await approvedHold(store, view);
   if (hold !== undefined && (await isLifted(store, hold))) return false;
-  if (ATTEMPTED.includes(view.state))
-    return (await foundDeviceDown(store, view)) || (await unmetHold(store, view)) !== undefined;
-  if (hold !== undefined) return true;
+  if (hold !== undefined || ATTEMPTED.includes(view.state)) return true;
   const [earlier] = (await store.planIndex()).refreshed(view.plan);
   return earlier !== undefined && wasMissed(store, earlier);
-}
-
-async function foundDeviceDown(store: GraphStore, { plan }: PlanView): Promise<boolean> {
-  const isDown = ({ kind, reason }: Pick<DeviceOutcome, "kind" | "reason">): boolean =>
-    kind === "not-applied" && reason?.code === "unreachable";
-  const outcomes = (await store.outcomes(plan.plan)).map(({ outcome }) => outcome);
-  return outcomes.some(isDown) && !outcomes.some(({ rejected }) => rejected === true);
 }

@@ -11,8 +11,9 @@ import { approverStanding, lapsedApprovals } from "../decisions/approver-standin
 import { readSection } from "../../../base/stored/plan-document.ts";
 import { planContents, planWindow, revisionBody } from "../../../base/stored/stored-plan.ts";
 import { changeParts, readPart } from "./change-parts.ts";
-import { type DevicePart, partDifference } from "./compare-changes.ts";
+import { type DevicePart, furtherLosses, partDifference } from "./compare-changes.ts";
 import { explainSections, explainedDifferences } from "./explain-differences.ts";
+import { restated } from "./same-effects.ts";
 import { type Approval, approvalsOf, readChange } from "../lifecycle/read-change.ts";
 import { planIn } from "../../../../plan/lifecycle/change.ts";
 import { whyNotCarried } from "../../../../plan/lifecycle/carrying.ts";
@@ -80,13 +81,13 @@ function differences(context: ServerContext, earlier: PlanView, view: PlanView):
   return context.caches.load(DIFFERENCES, `${earlier.plan.plan} ${view.plan.plan}`, async () => {
     const approved = await changeParts(context, earlier.plan);
     const { lateDevice } = view.plan;
-    if (lateDevice === undefined)
-      return explainedDifferences(context.store, approved, await changeParts(context, view.plan));
+    if (lateDevice === undefined) return explainedDifferences(context, approved, await changeParts(context, view.plan));
     const now = await latePart(context, earlier, view, lateDevice);
-    const difference = partDifference(approved.devices.get(lateDevice), now);
-    if (difference === undefined) return [];
     const [planned] = (await planContents(context.store, view.plan)).sections;
-    const detail = await explainSections(context.store, approved.sections.get(lateDevice), planned?.section);
+    const stored = { part: approved.devices.get(lateDevice), section: approved.sections.get(lateDevice) };
+    const difference = partDifference(await restated(context, stored, { part: now, section: planned?.section }), now);
+    if (difference === undefined) return furtherLosses(approved, await changeParts(context, view.plan));
+    const detail = await explainSections(context.store, stored.section, planned?.section);
     return [`${now?.name ?? lateDevice}: ${detail ?? difference}`];
   });
 }

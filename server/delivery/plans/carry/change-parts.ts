@@ -2,16 +2,16 @@
  * A change, as opposed to one of its plans. A plan's digest also covers whole configurations, the versions that it was
  * computed from and which devices answered. Fields are left out by name: a new one is covered.
  */
+import { withMeanings } from "../../../../plan/documents/cli-notes.ts";
+import { meaningOf } from "../../../../model/coded-text.ts";
 import { entriesFor } from "../../../../graph/documents/shared-documents.ts";
-import type { StateTerms } from "../../../../plan/documents/health-check.ts";
 import {
   type AffectedService,
   type PlanHeader,
   type PlanSection,
-  computedEffects,
+  effectMeanings,
 } from "../../../../plan/documents/plan-document.ts";
 import { withoutMarks } from "../../../../plan/review/services/inherited.ts";
-import { FILTER_KINDS } from "../../../../resources/effects/find-effects.ts";
 import type { DeviceWrites, RevisionBody } from "../../../../services/desired-state.ts";
 import type { CacheKind } from "../../../base/caches.ts";
 import { jsonDigest } from "../../../base/json-digest.ts";
@@ -19,8 +19,9 @@ import type { ServerContext } from "../../../inventory/server-context.ts";
 import { readHeader, readSection } from "../../../base/stored/plan-document.ts";
 import { changesDevice } from "../../../base/stored/plan-scope.ts";
 import { requestNotices, shownForUnread } from "../../../base/stored/notices/stored-notices.ts";
-import { planContents, revisionBody, unlessPruned } from "../../../base/stored/stored-plan.ts";
+import { keptContents, revisionBody } from "../../../base/stored/stored-plan.ts";
 import type { ChangeParts, DevicePart } from "./compare-changes.ts";
+import { type CheckedSection, expectedLosses, requestedCheck } from "./check-terms.ts";
 import { followsWrites, risksOf } from "./predicted-section.ts";
 import type { ProcedureTerms } from "../../../../plan/documents/procedure-terms.ts";
 import { previewDigests } from "../../../../plan/procedure/steps.ts";
@@ -30,7 +31,8 @@ export type PartsContext = Pick<ServerContext, "store" | "caches" | "schemaOf">;
 
 const PARTS: CacheKind<ChangeParts> = {
   name: "change-parts",
-  bytes: ({ devices, affected }) => 2000 + 750 * devices.size + 200 * affected.size,
+  bytes: ({ devices, affected, steps }) =>
+    2000 + 750 * devices.size + 200 * (affected.size + (steps?.previews.length ?? 0)),
 };
 
 /** The digests of a plan's header and contents. The preview of a pull request by an earlier release has only the first. */
@@ -48,27 +50,8 @@ interface PlanDocuments {
 export function changeParts(context: PartsContext, { digest, contents }: PlanDigests): Promise<ChangeParts> {
   return context.caches.load(PARTS, `${digest} ${contents ?? ""}`, async () => {
     const header = await readHeader(context.store, digest);
-    const parts = await partsOf(context, { header, contents }, (document) => document);
-    return markPredating(context, contents, parts);
+    return partsOf(context, { header, contents }, (document) => document);
   });
-}
-
-/** Marks the devices if the plan with these contents is from a release that compared no filters. */
-export async function markPredating(
-  { store }: PartsContext,
-  contents: PlanDigests["contents"],
-  parts: ChangeParts,
-): Promise<ChangeParts> {
-  if (!(await predatesFilters(store, contents))) return parts;
-  const marked = [...parts.devices].map(([id, part]) => [id, { ...part, predatesFilters: true }] as const);
-  return { ...parts, devices: new Map(marked) };
-}
-
-/** False if the contents are pruned, because the exception must not be given in doubt. */
-async function predatesFilters(store: PartsContext["store"], contents: PlanDigests["contents"]): Promise<boolean> {
-  if (contents === undefined) return true;
-  const stored = await unlessPruned(planContents(store, { contents }));
-  return stored !== undefined && stored.comparesFilters !== true;
 }
 
 /** Of a step of a procedure. Its preview knew neither the revisions of the earlier steps nor the warnings about them. */
@@ -95,12 +78,33 @@ async function partsOf(context: PartsContext, plan: PlanDocuments, compared: Com
     procedure: header.procedure && (await reviewedSteps(context, header.procedure)),
   };
   const terms = Object.entries(common).filter(([, value]) => value !== undefined);
+  const { devices, sections, checked } = await deviceParts(context, plan, body, compared);
   return {
     common: new Map(terms.map(([name, value]) => [name, jsonDigest([value])])),
-    ...(await deviceParts(context, plan, body, compared)),
+    devices,
+    sections,
+    losses: await lossesOf(context, plan, checked),
     rollout: header.rollout,
+    steps: header.procedure && stepsOf(header.procedure),
     affected: new Map(header.affected?.map((each) => [each.service, jsonDigest(withoutAdvice(each))])),
   };
+}
+
+/** Undefined if the approver saw no list of them, because the plan has no check that could have any. */
+async function lossesOf(
+  context: PartsContext,
+  { header, contents }: PlanDocuments,
+  checked: readonly CheckedSection[],
+): Promise<ChangeParts["losses"]> {
+  const lists = checked.length === 0 ? [] : [expectedLosses(header, checked)];
+  // A device that was not read gets its check later, and the review showed none of its losses.
+  const stored = header.unread && (await keptContents(context.store, contents));
+  if (stored?.options.stateCheck === "run") lists.push([]);
+  for (const digest of header.procedure ? previewDigests(header.procedure) : []) {
+    const { losses } = await stepParts(context, digest);
+    if (losses !== undefined) lists.push(losses);
+  }
+  return lists.length === 0 ? undefined : lists.flat();
 }
 
 /** The terms, with the change of each preview in place of its digest. */
@@ -108,16 +112,27 @@ async function reviewedSteps(context: PartsContext, terms: ProcedureTerms): Prom
   const changes = new Map<unknown, string>();
   for (const digest of previewDigests(terms)) {
     const { common, devices } = await stepParts(context, digest);
-    changes.set(digest, jsonDigest([Object.fromEntries(common), Object.fromEntries(devices)]));
+    const parts = [...devices].map(([id, part]) => [id, { ...part, risks: part.risks.map(meaningOf) }] as const);
+    changes.set(digest, jsonDigest([Object.fromEntries(common), Object.fromEntries(parts)]));
   }
+  return stepsText(terms, changes);
+}
+
+function stepsOf(terms: ProcedureTerms): ChangeParts["steps"] {
+  const previews = previewDigests(terms);
+  const positions = new Map(previews.map((digest, index) => [digest, String(index)]));
+  return { outline: jsonDigest([stepsText(terms, positions)]), previews };
+}
+
+function stepsText(terms: ProcedureTerms, inPlaceOfPreviews: ReadonlyMap<unknown, string>): string {
   return JSON.stringify(terms, (name, value: unknown) =>
-    name === "countsOnly" ? undefined : (changes.get(value) ?? value),
+    name === "countsOnly" ? undefined : (inPlaceOfPreviews.get(value) ?? value),
   );
 }
 
 /** Without the members that other plans, drift or an outage can alter. */
 function reviewedTerms(header: PlanHeader): object {
-  const alterable = ["unchanged", "notCorrected", "withoutFile", "unread", "notices"] as const;
+  const alterable = ["unchanged", "notCorrected", "withoutFile", "unread", "notices", "neighbors"] as const;
   return {
     ...without(header, ["proposal", "revisionBody", "sections", ...alterable]),
     instances: header.instances?.map(withoutMarks),
@@ -145,13 +160,15 @@ async function deviceParts(
   plan: PlanDocuments,
   body: RevisionBody | undefined,
   compared: Compared,
-): Promise<Pick<ChangeParts, "devices" | "sections">> {
+): Promise<Pick<ChangeParts, "devices" | "sections"> & { readonly checked: readonly CheckedSection[] }> {
   const written = body?.devices.filter(changesDevice) ?? [];
   const parts = new Map<string, DevicePart>();
   const sections = new Map<string, string>();
+  const checked: CheckedSection[] = [];
   for (const digest of Object.values(plan.header.sections)) {
     const section = compared(await readSection(context.store, digest));
     sections.set(section.device, digest);
+    if (section.state?.reach) checked.push({ name: section.name, severs: section.state.reach.severs });
     const [writes] = entriesFor(written, [section.device]);
     if (writes !== undefined || !isIdle(section)) parts.set(section.device, await readPart(context, section, writes));
   }
@@ -166,37 +183,47 @@ async function deviceParts(
       risks: shown ?? [],
     });
   }
-  return { devices: parts, sections };
+  return { devices: parts, sections, checked };
 }
-
-const ABOUT_FILTERS: ReadonlySet<string> = new Set(["filter", "policy", ...FILTER_KINDS]);
 
 export async function readPart(
   { schemaOf }: PartsContext,
   section: PlanSection,
   writes: DeviceWrites | undefined,
 ): Promise<DevicePart> {
-  const derived = ["goalBefore", "goalAfter", "observation", "expectedState", "profile", "deletedPrefixes"] as const;
-  const state = section.state && withoutCountsOnly(section.state);
-  const effects = computedEffects(section.effects);
-  const change = { ...without(section, derived), state, effects: effects.length === 0 ? undefined : effects };
+  const derived = [
+    "hasCodes",
+    "goalBefore",
+    "goalAfter",
+    "observation",
+    "expectedState",
+    "profile",
+    "deletedPrefixes",
+    "takesDown",
+    // A carried approval does not cover further drift, so the save is then withheld.
+    "savesDrift",
+  ] as const;
+  const state = requestedCheck(section);
+  const effects = effectMeanings(section.effects);
+  const cli = section.cli && withMeanings(section.cli);
+  const change = { ...without(section, derived), state, cli, effects: effects.length === 0 ? undefined : effects };
   const findings = section.findings.filter(concernsChange).map(withoutCause);
-  const beside = effects.filter(({ kind }) => !ABOUT_FILTERS.has(kind));
-  const impact = without(section.impact, ["disruptive"]);
+  const written = {
+    ...change,
+    impact: undefined,
+    findings,
+    operations: section.operations.map((each) => without(each, ["impact"])),
+    cli: cli && without(cli, ["unsure", "warnings"]),
+    effects: undefined,
+  };
   return {
     name: section.name,
     desired: writes && jsonDigest(writes),
     read: jsonDigest(isIdle(section) ? [] : { ...change, findings }),
-    hasFilterEffects: effects.some(({ filter }) => filter !== undefined),
-    readBesideFilters: jsonDigest({ ...change, findings, impact, effects: beside }),
+    writes: jsonDigest(written),
     isPredicted: followsWrites(await schemaOf(section.moduleSet), section, writes),
     risks: risksOf(section),
   };
-}
-
-/** It describes the platform, and plans of format version 16 lack it. */
-function withoutCountsOnly(state: StateTerms): object {
-  return { ...without(state, ["countsOnly"]), witnesses: state.witnesses.map((each) => without(each, ["countsOnly"])) };
 }
 
 /** A put also reads devices whose state is unknown, and may find nothing to do there. */

@@ -8,6 +8,7 @@
  *     not read   read       the operations are those that desired state predicts, with no risk that was not shown
  *     not read   not read   always
  */
+import { type StoredText, furtherTexts, messagesOf } from "../../../../model/coded-text.ts";
 import { appendTo } from "../../../../model/grouped.ts";
 import type { Rollout } from "../../../../plan/rollout/rollout.ts";
 import { namesText } from "../../../../plan/text/value-text.ts";
@@ -18,11 +19,15 @@ export interface ChangeParts {
   readonly common: ReadonlyMap<string, string>;
   /** By id. A device on which nothing changes has no part. */
   readonly devices: ReadonlyMap<string, DevicePart>;
-  /** The stored sections, by device id. They are not compared, but explain a difference. */
+  /** The stored sections, by device id. They are read only if their parts differ. */
   readonly sections: ReadonlyMap<string, string>;
   readonly rollout: Rollout | undefined;
+  /** Of a procedure: a digest of its steps without their changes, and the headers of the previews of those. */
+  readonly steps?: { readonly outline: string; readonly previews: readonly string[] } | undefined;
   /** Digests of the new status of each service whose status changes, by name. */
   readonly affected: ReadonlyMap<string, string>;
+  /** The expected losses that follow from the network's links and sessions. Absent if the plan has no check that could have any. */
+  readonly losses?: readonly string[] | undefined;
 }
 
 export interface DevicePart {
@@ -31,14 +36,11 @@ export interface DevicePart {
   readonly desired: string | undefined;
   /** Digest of its section. Absent if it was not read. */
   readonly read?: string;
-  /** The release that made its plan compared no filters. */
-  readonly predatesFilters?: true;
-  readonly hasFilterEffects?: boolean;
-  /** Digest of its section without the effects on filters. */
-  readonly readBesideFilters?: string;
+  /** The same without effects, warnings and impact classes. `same-effects.ts` compares those. */
+  readonly writes?: string;
   /** The review showed the operations that follow from desired state, and no others. */
   readonly isPredicted: boolean;
-  readonly risks: readonly string[];
+  readonly risks: readonly StoredText[];
 }
 
 const SHOWN_EFFECTS = 2;
@@ -73,7 +75,17 @@ export function changeDifferences(
     const difference = partDifference(before, after);
     if (difference !== undefined) appendTo(devices, details.get(id) ?? difference, (after ?? before)?.name ?? id);
   }
-  return [...new Set(terms), ...[...devices].map(([text, names]) => `${namesText(names)}: ${text}`)];
+  return [
+    ...new Set(terms),
+    ...furtherLosses(approved, now),
+    ...[...devices].map(([text, names]) => `${namesText(names)}: ${text}`),
+  ];
+}
+
+/** Each expected loss is an exemption from the check, so the approver must have seen it. */
+export function furtherLosses({ losses: approved }: ChangeParts, { losses = [] }: ChangeParts): readonly string[] {
+  const further = approved === undefined ? [] : [...new Set(losses).difference(new Set(approved))];
+  return further.length === 0 ? [] : [`it expects further losses: ${namesText(further)}`];
 }
 
 function termDifference(name: string, approved: ChangeParts, now: ChangeParts): string {
@@ -85,19 +97,13 @@ export function partDifference(approved: DevicePart | undefined, now: DevicePart
   if (approved === undefined) return now && "the approved plan had no change here";
   if (now === undefined) return "the approved change is no longer planned";
   if (approved.desired !== now.desired) return "the desired configuration changes in another way";
-  if (approved.read === now.read || differsByComparedFilters(approved, now)) return undefined;
+  if (approved.read === now.read) return undefined;
   if (approved.read !== undefined && now.read !== undefined) return "the operations or their effects have changed";
   if (now.read === undefined)
     return approved.isPredicted ? undefined : "not read, and the approved operations depended on a read";
   if (!approved.isPredicted || !now.isPredicted) return "the operations differ from those shown from desired state";
-  const further = now.risks.filter((risk) => !approved.risks.includes(risk));
+  const further = messagesOf(furtherTexts(now.risks, approved.risks));
   return further.length === 0 ? undefined : `the read shows further effects: ${namesText(further, SHOWN_EFFECTS)}`;
-}
-
-/** Plans of releases up to 0.29 compared no filters. Their approval covers the same operations. */
-function differsByComparedFilters(approved: DevicePart, now: DevicePart): boolean {
-  const isEarlier = approved.predatesFilters === true && now.hasFilterEffects === true;
-  return isEarlier && approved.readBesideFilters === now.readBesideFilters;
 }
 
 function differingKeys(a: ReadonlyMap<string, string>, b: ReadonlyMap<string, string>): readonly string[] {

@@ -1,5 +1,7 @@
 /** Compares the section of a device with what a review could have shown without reading it. */
 import { must } from "../../../../graph/documents/typed-documents.ts";
+import { cliNotes } from "../../../../plan/documents/cli-notes.ts";
+import { type StoredText, coded } from "../../../../model/coded-text.ts";
 import { isWithin, listPathText } from "../../../../model/path.ts";
 import type { Schema } from "../../../../model/schema.ts";
 import { operationChanges } from "../../../../plan/approval/node-changes.ts";
@@ -22,15 +24,18 @@ export function followsWrites(schema: Schema, section: PlanSection, writes: Devi
 }
 
 /** What a review warns of besides the operations. */
-export function risksOf({ effects, impact, cli, credentials, findings }: PlanSection): readonly string[] {
+export function risksOf({ effects, impact, cli, credentials, findings }: PlanSection): readonly StoredText[] {
   const breaksRule = findings.some(({ kind }) => kind === "validation");
   const deletesUnmanaged = findings.some((each) => each.kind === "unmanaged" && each.effect === "deleted");
-  return [
-    ...withoutHarmless(computedEffects(effects)).map(({ message }) => message),
+  const named = [
     ...RISKY_CLASSES.filter((name) => (impact[name] ?? 0) > 0),
-    ...(cli?.unsure ?? []),
     ...(credentials === undefined ? [] : ["credentials"]),
     ...(breaksRule ? ["validation"] : []),
     ...(deletesUnmanaged ? ["unmanaged"] : []),
+  ];
+  return [
+    ...withoutHarmless(computedEffects(effects)).map(({ operations: _paths, filter: _filter, ...text }) => text),
+    ...cliNotes(cli).unsure,
+    ...named.map((name) => coded(name, [], name)),
   ];
 }

@@ -46,7 +46,7 @@ export async function raisedRequirement(
   const { record: plan, devices } = open;
   const { approval: fixed, direction } = plan;
   if (fixed === undefined || direction === "export") return [];
-  const { sections: planned, unreachable, submission } = await planContents(context.store, plan);
+  const { sections: planned, unreachable, submission, options } = await planContents(context.store, plan);
   const sections = await sectionsInUse(context, body === undefined ? entriesFor(planned, devices) : planned);
   const own = plan.body === undefined ? undefined : await sharedDocument<RevisionBody>(context.read, plan.body);
   // Once the body is committed, the teams that the plan itself assigned are stored.
@@ -58,6 +58,7 @@ export async function raisedRequirement(
       direction,
       ...(body === undefined ? { sections } : { sections, unreachable, body }),
       isOwnershipOnly: ownershipMode(submission) !== undefined,
+      stateCheck: options.stateCheck,
       isCovered: ({ service, team }) => assigned.get(service) === team,
     });
     const added = consent.find(({ team, approvals }) => approvals > (fixed.teams?.[team] ?? 0));

@@ -7,9 +7,9 @@ import { givenApprovals } from "../../../../graph/reads/plan-reads.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import type { ApprovalPolicy } from "../../../../plan/approval/approval-policy.ts";
 import { type GivenApproval, isNeeded, notNeededText, stateAfter } from "../../../../plan/approval/approvals.ts";
-import { commitAuthors, firstAuthor } from "../../../base/stored/stored-plan.ts";
+import { authoredCommit, firstAuthor } from "../../../base/stored/stored-plan.ts";
 import { type DecisionSource, LOCAL_ISSUER } from "../../../../contract/decision-source.ts";
-import { type Requirement, approvalBy } from "../../../../plan/approval/team-consent.ts";
+import { type Requirement, approvalBy, blockedTeamNotes } from "../../../../plan/approval/team-consent.ts";
 
 export interface Approver extends Pick<DecisionSource, "credential"> {
   readonly approver: string;
@@ -65,13 +65,16 @@ export async function checkApprover(
   const { plan, author } = record;
   const needs = needsOf(rules, record);
   const requester = isUser ? await firstAuthor(store, record) : author;
-  const authors = [author, requester, ...(await commitAuthors(store, record))];
+  const commit = await authoredCommit(store, record);
+  const opener = commit?.link.pullRequest?.author;
+  const authors = [author, requester, ...(commit?.authors ?? [])];
   const submitters = [author, requester];
-  const { own, shortTeams } = approvalBy(approver, { policy: approvalPolicy, needs, submitters, authors });
+  const authored = { policy: approvalPolicy, needs, submitters, opener, authors };
+  const { own, shortTeams } = approvalBy(approver, authored);
   if (own === undefined) {
     const role = submitters.includes(approver) ? "the author of" : "an author of the commits in";
-    const message = `${approver} is ${role} plan ${plan}; another person must approve it`;
-    return { kind: "refused", code: "author", message };
+    const refusal = `${approver} is ${role} plan ${plan}; another person must approve it`;
+    return { kind: "refused", code: "author", message: [refusal, ...blockedTeamNotes(authored)].join(". ") };
   }
   const issuer = credential?.issuers?.find(
     (each) => each !== approver && each !== LOCAL_ISSUER && authors.includes(each),

@@ -77,7 +77,7 @@ export async function digestForChange(context: ServerContext, { plan }: PlanView
     .find((each) => each.plan.digest.startsWith(reviewed));
   if (earlier === undefined || (await whyNotLasting(context, plan)) !== undefined) return reviewed;
   const shown = await changeParts(context, earlier.plan);
-  const differences = await explainedDifferences(context.store, shown, await changeParts(context, plan));
+  const differences = await explainedDifferences(context, shown, await changeParts(context, plan));
   if (differences.length === 0) return plan.digest;
   const message = `the change is no longer the one of plan ${earlier.plan.plan}: ${differences.join("; ")}`;
   throw conflict("wrong-digest", message, `review it again: tenure plan show ${plan.plan}`);

@@ -1,9 +1,10 @@
 /** A decision about a plan is an update of its workflow. A refusal is recorded and fails with 409. */
 import type { approveRequest } from "../../../../contract/api/plans/requests.ts";
-import type { DecisionAnswer } from "../../../../contract/api/plans/views.ts";
+import type { ApprovalSignalView, DecisionAnswer } from "../../../../contract/api/plans/views.ts";
 import type { Output } from "../../../../contract/api/schema.ts";
 import { type ApplyArgs, type ApproveArgs, Message } from "../../../../contract/messages.ts";
 import { PlanState } from "../../../../contract/plan-state.ts";
+import { scoped } from "../../../../contract/temporal/temporal-scope.ts";
 import { workflowId } from "../../../../contract/workflows.ts";
 import { canonicalJson, digestOf } from "../../../../graph/canonical-json.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
@@ -42,13 +43,15 @@ type Decision =
       readonly isAutomatic?: true;
     };
 
-export async function approvePlan(
+type ApproveRequest = Output<typeof approveRequest>;
+type Approver = DecisionSource & { readonly approver: string };
+
+async function approvalArgs(
   context: RequestContext,
-  plan: string,
-  { digest, comment, hold, at, until, carry, change, waitForDevices }: Output<typeof approveRequest>,
-  by: DecisionSource & { readonly approver: string },
-): Promise<DecisionAnswer> {
-  const reviewed = await findPlan(context.store, plan);
+  reviewed: PlanView,
+  { digest, comment, hold, at, until, carry, change, waitForDevices }: ApproveRequest,
+  by: Approver,
+): Promise<ApproveArgs> {
   const record = reviewed.plan;
   const requested = (await unlessPruned(readHeader(context.store, record.digest)))?.window;
   const window = readTimes({ at, until }, context.timeZone, requested && timesOf(requested).at);
@@ -56,7 +59,7 @@ export async function approvePlan(
   if (exact !== undefined) throw badRequest(`${exact}; approve it without --carry`);
   // The workflow refuses and records any other digest.
   const fullDigest = record.digest.startsWith(digest) ? record.digest : digest;
-  const args = {
+  return {
     digest: change === true ? await digestForChange(context, reviewed, fullDigest) : fullDigest,
     approver: by.approver,
     comment,
@@ -67,7 +70,29 @@ export async function approvePlan(
     waitForDevicesMs: waitForDevices,
     ...sourceOf(by),
   };
-  const { removing } = await moveWarnings(context.store, record.body);
+}
+
+/** Records nothing. The approval is judged like any other when its signal arrives. */
+export async function issueApprovalSignal(
+  context: RequestContext,
+  plan: string,
+  request: ApproveRequest,
+  by: Approver,
+): Promise<ApprovalSignalView> {
+  const args = await approvalArgs(context, await findPlan(context.store, plan), request, by);
+  const id = workflowId.planAndApply(plan);
+  return { workflowId: scoped(context.scope, id), input: context.temporal.approvalSignal(id, args) };
+}
+
+export async function approvePlan(
+  context: RequestContext,
+  plan: string,
+  request: ApproveRequest,
+  by: Approver,
+): Promise<DecisionAnswer> {
+  const reviewed = await findPlan(context.store, plan);
+  const args = await approvalArgs(context, reviewed, request, by);
+  const { removing } = await moveWarnings(context.store, reviewed.plan.body);
   const reply = await decide(context, plan, { name: Message.approve, args });
   // A repeated approval gets the first reply, so the current state comes from the journal.
   const view = await findPlan(context.store, plan);
@@ -206,14 +231,15 @@ async function refuse(store: GraphStore, plan: string, decision: Decision, why: 
 
 /**
  * A repeat after a lost reply must be the same update, so the id derives from the content, whatever address it comes
- * from. It also counts the refusals, because Temporal gives the same reply to an update id for ever.
+ * from. It also counts the refusals, because Temporal gives the same reply to an update id for ever. The
+ * replies from before release 0.31 are not encrypted, so their ids are not used again.
  */
 async function updateIdOf(store: GraphStore, plan: string, { name, args }: Decision): Promise<string> {
   const earlier = (await store.approvals(plan)).filter(
     (entry) => entry.kind === "refusal" && entry.what === name,
   ).length;
   const digest = digestOf(canonicalJson({ plan, name, args: { ...args, credential: undefined, address: undefined } }));
-  return `${name}-${digest.slice(0, 32)}-${earlier}`;
+  return `${name}-${digest.slice(0, 32)}-${earlier}-2`;
 }
 
 async function remedyOf(store: GraphStore, code: string, plan: string): Promise<string | undefined> {

@@ -88,7 +88,7 @@ async function termsOf(
   if ("kind" in window) return window;
   const asksToLast = request.carry === true || request.change === true;
   const lasts = asksToLast && (await whyNotLasting(context, view.plan)) === undefined;
-  const needsExpiry = request.change === true && window.until === undefined;
+  const needsExpiry = (request.change === true || window.at !== undefined) && window.until === undefined;
   const timed = timedApproval(window, times);
   const expires = needsExpiry
     ? Math.min(

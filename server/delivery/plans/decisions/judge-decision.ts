@@ -53,7 +53,8 @@ async function mayGiveUp(store: GraphStore, view: PlanView, name: DecisionName):
   if (name !== "cancel" && name !== "withdraw") return false;
   // Scripts end the open plans after a restore, which the server does itself.
   if (await isEndedByLoss(store, view.plan.plan)) return true;
-  if (!FINAL_PLAN_STATES.has(view.state) || view.plan.step !== undefined) return false;
+  if (!FINAL_PLAN_STATES.has(view.state) || view.state === PlanState.applied || view.plan.step !== undefined)
+    return false;
   const change = await readChange(store, view);
   const plan = planIn(change, view.plan.plan);
   if (plan === undefined) return false;

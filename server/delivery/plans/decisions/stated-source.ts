@@ -4,7 +4,7 @@ import type { DecisionSource } from "../../../../contract/decision-source.ts";
 
 const sourceSchema = z.object(decisionSource);
 
-/** While there are no users, a plain Temporal client can send any arguments. */
+/** Under an earlier release, a plain Temporal client could send any arguments. */
 export function statedSource(args: DecisionSource | undefined): DecisionSource {
   return sourceSchema.safeParse(args).data ?? {};
 }

@@ -23,10 +23,11 @@ export async function startLatePlan(
 ): Promise<StartedSubmission> {
   const options = given ?? (await planContents(context.store, plan)).options;
   const { title } = await planSubject(context, plan);
+  const label = options.title === undefined && ({ title, isTitleDerived: true } as const);
   return startPlan(context, {
     actor,
     follows,
     source: { kind: "change", proposal: plan.proposal ?? "", body: undefined, devices: [device], keys: [] },
-    options: { ...options, title, policy: "all-or-nothing", rollout: undefined, late: { device, revision } },
+    options: { ...options, ...label, policy: "all-or-nothing", rollout: undefined, late: { device, revision } },
   });
 }

@@ -72,11 +72,9 @@ export async function refreshPlan(
     permissions.rollout === undefined
       ? contents.options.rollout
       : { ...contents.options.rollout, ...permissions.rollout };
-  // The format depends on the CLI that asks now.
-  const { earlyFormat } = permissions;
   const options = {
     ...contents.options,
-    ...permissionsOf({ ...contents.options, ...permissions, rollout, earlyFormat, window }, context.timeZone),
+    ...permissionsOf({ ...contents.options, ...permissions, rollout, window }, context.timeZone),
   };
   if (options.late !== undefined) return startLatePlan(context, view, { ...options.late, actor, follows }, options);
   return planAgain(context, view, { options, actor, follows, corrected });
@@ -108,7 +106,10 @@ export async function planAgain(
   if (view.plan.isProcedure) return followProcedure(context, view, { options, actor, follows });
   const contents = await planContents(store, view.plan);
   if (direction === "change" && (await committedRevision(store, view)) === undefined) {
-    const submission = corrected === undefined ? contents.submission : ({ kind: "edit", document: corrected } as const);
+    const submission =
+      corrected === undefined
+        ? contents.submission
+        : ({ ...contents.submission, kind: "edit", document: corrected } as const);
     if (submission !== undefined)
       return startChange(context, submission, { change: { ...options, mode: "plan" }, actor, follows });
     throw conflict(

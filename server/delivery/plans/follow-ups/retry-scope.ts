@@ -18,7 +18,7 @@ import { type Refusal, refusal } from "../decisions/refusal.ts";
 import { mayStart } from "../start-gate.ts";
 import type { GoalContext } from "../staleness/changed-goals.ts";
 import { isWindowLost } from "../../../../contract/lost-window.ts";
-import { quarantineOf } from "../../../inventory/transactions/quarantined.ts";
+import { lastingQuarantine } from "../../../inventory/transactions/quarantined.ts";
 import { catchesUp } from "../../../../plan/lifecycle/late-devices.ts";
 import { lateDevicesOf } from "../lifecycle/plan-questions.ts";
 
@@ -124,7 +124,7 @@ async function blockedDevice(
   for (const id of devices) {
     const { name = id, state = "removed" } = (await store.device(id)) ?? {};
     if (state === "removed") return refusal("wrong-device", `${name} was removed after the plan was made`, refresh);
-    const quarantine = await quarantineOf(store, id);
+    const quarantine = await lastingQuarantine(store, id);
     if (quarantine !== undefined)
       return refusal("quarantined", `${name} is quarantined: ${quarantine}`, `tenure device resolve ${name}`);
   }

@@ -11,6 +11,7 @@ import { supersededText } from "../../commits/superseded.ts";
 import { unlessPruned } from "../../../base/stored/stored-plan.ts";
 import { readRemainder } from "./read-remainder.ts";
 import { replacingPlan } from "./replacement.ts";
+import { writesAtRisk } from "./writes-at-risk.ts";
 
 export type Approval = Extract<ApprovalView, { readonly kind: "approval" }> & Moment;
 
@@ -43,7 +44,7 @@ export async function readChange(store: GraphStore, view: PlanView): Promise<Cha
     const remainder = await unlessPruned(readRemainder(store, chain, partial));
     if (remainder !== undefined) remainders.set(partial.plan.plan, remainder);
   }
-  return { ...chain, remainders };
+  return { ...chain, remainders, atRisk: await writesAtRisk(store, new Set(chain.plans.map(({ id }) => id))) };
 }
 
 async function chainOf(store: GraphStore, views: readonly PlanView[]): Promise<PlanChain> {
@@ -84,9 +85,11 @@ function predatesLoss({ losses: { latest } }: GraphStore, approval: Approval): b
 
 async function readFacts(store: GraphStore, view: PlanView): Promise<PlanFacts> {
   const { plan } = view.plan;
-  if (view.state === PlanState.applied) return {};
+  const waitDropped = await factOf(store, plan, "WaitDropped");
+  if (view.state === PlanState.applied) return { waitDropped };
   const revert = view.state === PlanState.partial ? appliedRevert(await store.planIndex(), plan) : undefined;
   return {
+    waitDropped,
     spoiled: await factOf(store, plan, "Spoiled"),
     overdue: await factOf(store, plan, "Overdue"),
     stopped: await factOf(store, plan, "Stopped"),

@@ -21,6 +21,7 @@ import { checkPlanWorkflows, haltAfterTermination } from "./lost-workflows.ts";
 import { firstPlanOf } from "./read-change.ts";
 import { type ObservedChange, observeChange } from "./situation.ts";
 import { lateDevices } from "../../../../plan/lifecycle/late-devices.ts";
+import { plansAtRisk } from "./writes-at-risk.ts";
 
 /** Policies and the clock change without a journal record. */
 const IDLE_MS = 60_000;
@@ -150,7 +151,7 @@ class ChangeSignals {
 
   /** Changes that ended before this server started get no workflow. */
   async #unfinished(index: PlanLookup): Promise<readonly PlanView[]> {
-    const views = [...index.classes.of(OPEN_PLAN_STATES)];
+    const views = [...index.classes.of(OPEN_PLAN_STATES), ...(await plansAtRisk(this.#context.store))];
     for (const view of index.classes.of([PlanState.stale, PlanState.partial])) {
       const isLasting = index.approvals(view.plan.plan).some((each) => each.kind === "approval" && each.carry === true);
       const observed = isLasting ? await unlessPruned(observeChange(this.#context, view)) : undefined;
@@ -201,11 +202,11 @@ class ChangeSignals {
   }
 }
 
-/** A late device that is blocked can become due again without a new state of any plan. */
+/** A late device that is blocked can become due again, and a device can be saved, without a new state of any plan. */
 function mayGoOn(observed: ObservedChange): boolean {
   const { change, situation } = observed;
   const late = change.plans.flatMap((plan) => (plan.facts.overdue ? [] : lateDevices(change, plan, situation)));
-  return late.length > 0 || !isOver(observed);
+  return late.length + (change.atRisk?.length ?? 0) > 0 || !isOver(observed);
 }
 
 /** A plan that Tenure made counts too, because it is about to get approvals. */

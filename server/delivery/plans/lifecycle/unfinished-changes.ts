@@ -9,6 +9,7 @@ import { plansBy } from "../../../base/stored/groups/plans-by.ts";
 import { unresolvedPartialPlans } from "../../../inventory/transactions/unfinished-plans.ts";
 import type { ChangeReader } from "./change-views.ts";
 import type { ObservedChange } from "./situation.ts";
+import { plansAtRisk } from "./writes-at-risk.ts";
 
 const FAILED: readonly PlanState[] = [PlanState.stale, PlanState.aborted, PlanState.expired, PlanState.failed];
 
@@ -30,8 +31,8 @@ export async function unfinishedChanges(context: CacheContext, read: ChangeReade
     const observed = await read(view);
     const { status } = statusOf(observed.change, observed.situation);
     if (hasOpenPlan(observed.change) || (status !== "applied" && status !== "cancelled")) found.add(observed);
-    // What a partial plan has left to do also depends on desired state.
-    else if (view.state !== PlanState.partial) finished.add(view);
+    // What a partial plan has left to do also depends on desired state, and an applied one can be at risk again.
+    else if (view.state !== PlanState.partial && view.state !== PlanState.applied) finished.add(view);
   }
   return [...found];
 }
@@ -42,5 +43,6 @@ async function candidates(context: CacheContext): Promise<readonly PlanView[]> {
     ...(await store.plans([...OPEN_PLAN_STATES, ...FAILED])),
     ...(await unresolvedPartialPlans(store)),
     ...(await plansBy(context, INTERRUPTED)).of([KEY]),
+    ...(await plansAtRisk(store)),
   ]);
 }

@@ -1,8 +1,9 @@
-import { ANOTHER_PLAN } from "../../../../plan/finding.ts";
+import { ANOTHER_PLAN, isUnmanagedChange } from "../../../../plan/finding.ts";
 import type { PlanDirection, PlanSection } from "../../../../plan/documents/plan-document.ts";
 import type { ServerContext } from "../../../inventory/server-context.ts";
 import { hasChangedGoal } from "../staleness/changed-goals.ts";
-import { recordCondition } from "../../../inventory/devices/record-condition.ts";
+import { noteRollbacks } from "../../transactions/late-rollbacks.ts";
+import { DRIFT, recordCondition } from "../../../inventory/devices/record-condition.ts";
 
 /**
  * Ends a device's `in sync` when planning finds drift. Planning reads without a lock, so it never sets `in sync`, and
@@ -17,19 +18,13 @@ export async function recordDriftAtPlanning(
   const { device, operations, findings, goalBefore, observation } = section;
   const hasDrift =
     findings.some((each) => each.kind === "drift" && each.undoes !== ANOTHER_PLAN) ||
+    findings.some(isUnmanagedChange) ||
     (direction === "enforce" && operations.length > 0);
   if (!hasDrift || store.transactions.unresolved(device) !== undefined) return;
   const known = await store.condition({ kind: "device", id: device }, "InSync");
   if (known?.status !== "true" || known.describes !== "current") return;
   const revision = await store.currentRevision();
   if (await hasChangedGoal(context, { device, goalAfter: goalBefore, revision })) return;
-  await recordCondition(store, {
-    id: device,
-    type: "InSync",
-    status: "false",
-    reason: "Drift",
-    message: "the device differs from its desired configuration",
-    revision,
-    observation,
-  });
+  await noteRollbacks(context, device, observation);
+  await recordCondition(store, { id: device, ...DRIFT, revision, observation });
 }

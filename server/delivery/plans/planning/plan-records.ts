@@ -34,8 +34,10 @@ import { storedSection } from "../../../base/stored/plan-document.ts";
 import { missedChangeNotices } from "./missed-changes.ts";
 import { unreadEffects } from "./unread-effects.ts";
 import { unreadNotices } from "../../../base/stored/notices/unread-changes.ts";
+import { planNeighbors } from "./plan-neighbors.ts";
 import { routeContents } from "./route-warnings.ts";
-import { fitHeader } from "./fit-header.ts";
+import { findLinkProblems, linkNotices } from "./link-problems.ts";
+import { readPlanLinks } from "../../../intent/links/plan-links.ts";
 import { admitPlanned, admitPrepared } from "../guards.ts";
 import type { SectionOutline } from "../pending-change.ts";
 import { withInherited } from "../../commits/inherited-changes.ts";
@@ -64,8 +66,12 @@ export function planSteps(server: ServerContext): Pick<GraphActivities, "storePl
       const anyDevice = (sections[0] ?? request.unreachable[0])?.device;
       await admitPrepared(context, { body: request.body, sections, anyDevice });
       const named = await reviewSections(context, request);
-      await admitPlanned(context, { request, sections: named, unread });
-      const { test, agent, window } = request.options;
+      const routes = await loadList(context.store, listed.routes ?? []);
+      const planLinks = await readPlanLinks(context, await loadList(context.store, listed.links ?? []));
+      const links = await findLinkProblems(request, planLinks);
+      const neighbors = await planNeighbors(context, request, planLinks);
+      await admitPlanned(context, { request, sections: named, unread, routes, links, ...neighbors.contents });
+      const { test, agent, window, expectLoss, expectGain } = request.options;
       const ownershipOnly = ownershipMode(request.submission);
       const effects = await effectsOf(context, request);
       const leaving = await decommissionedDevices(context, request);
@@ -76,6 +82,7 @@ export function planSteps(server: ServerContext): Pick<GraphActivities, "storePl
       // Of these, only the proposal's warnings can make two plans different changes.
       const notices = [
         ...(terms.notices ?? []),
+        ...linkNotices(links),
         ...unreadNotices(unreadChanges, new Map(unreadDevices.map(({ id, name }) => [id, name]))),
         ...(request.direction === "change" ? await missedChangeNotices(context.store, named) : []),
       ];
@@ -85,8 +92,9 @@ export function planSteps(server: ServerContext): Pick<GraphActivities, "storePl
         unreachable: request.unreachable,
         body,
         isOwnershipOnly: ownershipOnly !== undefined,
+        stateCheck: request.options.stateCheck,
       });
-      const complete = planHeader({
+      const header = planHeader({
         direction: request.direction,
         policy: request.options.policy,
         scope:
@@ -99,6 +107,10 @@ export function planSteps(server: ServerContext): Pick<GraphActivities, "storePl
         ...(request.body === undefined ? {} : { revisionBody: request.body }),
         ...requirement,
         ...(test === undefined ? {} : { test }),
+        ...(expectLoss === undefined ? {} : { expectLoss }),
+        ...(expectGain === undefined ? {} : { expectGain }),
+        ...(request.options.stateCheck === "skip" && { noCheck: true }),
+        ...neighbors.header,
         ...(agent === undefined ? {} : { agent }),
         ...(window === undefined ? {} : { window }),
         ...(ownershipOnly === undefined ? {} : { ownershipOnly }),
@@ -110,7 +122,6 @@ export function planSteps(server: ServerContext): Pick<GraphActivities, "storePl
         ...(unread.length === 0 ? {} : { unread }),
         sections: Object.fromEntries(named.map((each) => [each.name, each.section])),
       });
-      const { header, notes } = await fitHeader(context.store, request.options, complete);
       const digest = await context.store.documents.put(headerDocument(header));
       const contents = await context.store.documents.put(
         canonicalText({
@@ -120,10 +131,9 @@ export function planSteps(server: ServerContext): Pick<GraphActivities, "storePl
           paths: request.paths,
           options: request.options,
           submission: request.submission,
-          notes,
-          comparesFilters: true,
+          ...neighbors.contents,
           ...(unread.length > 0 && { unreadChanges }),
-          ...(await routeContents(context.store, await loadList(context.store, listed.routes ?? []))),
+          ...(await routeContents(context.store, routes, expectLoss)),
         }),
       );
       const plan: PlanRecord = {

@@ -1,6 +1,7 @@
 /** A device that could not be read has no section. Its operations and effects come from the change of its desired configuration. */
 import type { DeviceRecord } from "../../../../graph/journal/device-record.ts";
 import { computedEffects, withoutHarmless } from "../../../../plan/documents/plan-document.ts";
+import { type CodedText, codeOf, coded, meaningOf } from "../../../../model/coded-text.ts";
 import { appendTo } from "../../../../model/grouped.ts";
 import type { Item } from "../../../../model/item.ts";
 import { isWithin } from "../../../../model/path.ts";
@@ -23,6 +24,8 @@ interface DesiredChange {
   readonly after: DataTree;
 }
 
+const UNKNOWN = coded("not-computed", [], "the effects of this change are unknown");
+
 /** Each effect and operation, with the devices that have it. Effects come first. */
 export async function unreadEffects(
   context: ServerContext,
@@ -30,7 +33,7 @@ export async function unreadEffects(
   body: RevisionBody | undefined,
 ): Promise<UnreadChanges> {
   const ids = new Set(unread.map(({ device }) => device));
-  const effects = new Map<string, DeviceId[]>();
+  const effects = new Map<string, { readonly effect: CodedText; readonly device: DeviceId }[]>();
   const operations = new Map<string, DeviceId[]>();
   for (const writes of body?.devices ?? []) {
     if (!ids.has(writes.device) || writes.put.length + writes.remove.length === 0) continue;
@@ -39,19 +42,26 @@ export async function unreadEffects(
     const desired = await context.store.desiredDevice(writes.device);
     const trees = desired && (await context.goals.trees(desired, writes).catch(unlessInvalid));
     if (desired === undefined || trees === undefined) {
-      appendTo(effects, "the effects of this change are unknown", device.id);
+      appendTo(effects, UNKNOWN.message, { effect: UNKNOWN, device: device.id });
       continue;
     }
     const change = { device, desired, writes, ...trees };
-    for (const text of effectTexts(context, change)) appendTo(effects, text, device.id);
+    for (const effect of effectTexts(context, change)) appendTo(effects, effect.message, { effect, device: device.id });
     for (const text of operationTexts(context, change)) appendTo(operations, text, device.id);
   }
-  return firstChanges(new Map([...effects, ...operations]));
+  return firstChanges([
+    ...Array.from(effects, ([text, same]) => ({
+      text,
+      devices: same.map(({ device }) => device),
+      codes: [...new Map(same.map(({ effect }) => [meaningOf(effect), codeOf(effect)])).values()],
+    })),
+    ...Array.from(operations, ([text, devices]) => ({ text, devices })),
+  ]);
 }
 
-function effectTexts(context: ServerContext, { device, before, after }: DesiredChange): readonly string[] {
+function effectTexts(context: ServerContext, { device, before, after }: DesiredChange): readonly CodedText[] {
   const { effects } = changeReader(context.profileOf(device))(before, after);
-  return withoutHarmless(computedEffects(effects)).map(({ message }) => message);
+  return withoutHarmless(computedEffects(effects));
 }
 
 /** Such as `update system contact "noc" -> "lab"`. Each leaf of a new entry has its own text. */

@@ -13,6 +13,7 @@ import { addedManagementPaths } from "../../../../plan/management-path.ts";
 import { IMPACT_CLASSES } from "../../../../plan/operation.ts";
 import { type Reason, deviceReason } from "../../../../plan/review/reason.ts";
 import { managementHints, profileManagementPaths, referredRoots } from "../../../../plan/section/management-access.ts";
+import { filterChanges } from "../../../../services/filters/filter-changes.ts";
 import type { CacheKind } from "../../../base/caches.ts";
 import { loadSectionBase } from "../../../inventory/transactions/section-base.ts";
 import type { PendingChange } from "../pending-change.ts";
@@ -83,6 +84,7 @@ async function raisedImpact(
   const byRoles = guardedBy(profile).filter((path) => !guarded.has(formatInstancePath(path)));
   const classified = classifyOperations(operations, {
     managementPaths: [...profileManagementPaths(profile, planned, expected), ...added, ...byRoles],
+    newPeers: filterChanges(profile, planned, expected).newPeers,
     sessionReset: new Set(quirks.sessionReset),
     wholeDevice: new Set(quirks.wholeDevice),
   });

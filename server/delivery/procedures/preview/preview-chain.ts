@@ -16,7 +16,7 @@ interface PreviewDocument {
   readonly plan: PlanRecord;
 }
 
-export interface Preview extends Pick<PreviewDocument, "base" | "plan">, Pick<PlanContents, "routes"> {
+export interface Preview extends Pick<PreviewDocument, "base" | "plan">, Pick<PlanContents, "routes" | "options"> {
   readonly body: RevisionBody | undefined;
   readonly sections: PlanContents["sections"];
 }
@@ -33,8 +33,8 @@ export function storePreview(store: GraphStore, plan: PlanRecord, base: string |
 export function readPreview({ store, caches }: CacheContext, digest: string): Promise<Preview> {
   return caches.load(PREVIEWS, digest, async () => {
     const { base, plan } = await readFormat<PreviewDocument>((each) => store.documents.getText(each), digest, FORMAT);
-    const { sections, routes = [] } = await planContents(store, plan);
-    return { base, plan, sections, routes, body: await revisionBody(store, plan.body) };
+    const { sections, routes = [], options } = await planContents(store, plan);
+    return { base, plan, sections, routes, options, body: await revisionBody(store, plan.body) };
   });
 }
 

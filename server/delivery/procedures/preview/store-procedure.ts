@@ -14,8 +14,9 @@ import { isTemporary, revertOf, stepText } from "../../../../plan/procedure/step
 import { refuseWithoutSpace } from "../../../inventory/disk/new-work.ts";
 import { putUnlessDuplicate } from "../../plans/carry/one-successor.ts";
 import { planForWorkflow } from "../../plans/plan-for-workflow.ts";
-import { procedureRouteContents } from "../../plans/planning/route-warnings.ts";
+import { procedureRouteContents, refuseProcedureLosses } from "../../plans/planning/route-warnings.ts";
 import type { PlanContents } from "../../../base/stored/stored-plan.ts";
+import { refuseUnsavable } from "../../plans/planning/unsavable-devices.ts";
 import { RefusedError } from "../../../base/refused-error.ts";
 import type { ServerContext } from "../../../inventory/server-context.ts";
 import { storedHeader, storedRequest } from "../../../base/stored/stored-procedure.ts";
@@ -57,6 +58,8 @@ async function procedureRecord(context: ServerContext, submitted: StoreRequest):
   const steps = await loadSteps(context, submitted);
   const terms = await procedureTerms(context, submitted.request, steps);
   refuseDrainedPartner(terms, steps);
+  await refuseUnsavable(context, { follows, sections: steps.flatMap(({ forward }) => forward.sections) });
+  await refuseProcedureLosses(store, submitted, terms, steps);
   const header = {
     ...(await procedureHeader(context, terms, steps)),
     ...(options.window && { window: options.window }),
@@ -72,7 +75,6 @@ async function procedureRecord(context: ServerContext, submitted: StoreRequest):
     paths: [],
     options,
     request: submitted.request,
-    comparesFilters: true,
     ...(await procedureRouteContents(store, terms, steps)),
   };
   return {

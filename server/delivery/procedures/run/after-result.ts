@@ -80,17 +80,18 @@ async function afterBaseline(
   });
 }
 
-/** It is read again while something is missing and time is left. */
+/** It is read again while something is missing and time is left, or while a failed read must be repeated. */
 async function afterCheck(
   store: GraphStore,
   run: ProcedureRun,
   step: CheckStep,
   reads: List<StateOutcome>,
 ): Promise<Progress> {
-  const { failures, isRecovering, report } = await checkState(store, run, step, reads);
+  const { failures, isRecovering, needsRead, failedReads, report } = await checkState(store, run, step, reads);
   const progress = { ...run.progress, report };
   const until = progress.attempt?.until ?? Date.now() + step.settleSeconds * 1000;
-  if ((failures.length > 0 || isRecovering) && Date.now() < until) return { ...progress, attempt: { until } };
+  const isSettling = (failures.length > 0 || isRecovering) && Date.now() < until;
+  if (isSettling || needsRead) return { ...progress, attempt: { until, failedReads } };
   if (failures.length === 0) return nextTask(progress);
   const failure = shortened(failureOf(run, "check-failed", failures.join("; ")));
   const reliesOnPartners = isDrainedNow(run) && (await roundPartners(store, run)).length > 0;

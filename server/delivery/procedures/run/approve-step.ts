@@ -7,14 +7,14 @@ import type { GraphStore } from "../../../../graph/store.ts";
 import type { ApprovalWindow } from "../../../../plan/approval/approval-window.ts";
 import { type StepLink, isUndoDue } from "../../../../plan/procedure/steps.ts";
 import { reasonsLine } from "../../../../plan/review/reason.ts";
-import { markPredating, stepParts } from "../../plans/carry/change-parts.ts";
+import { stepParts } from "../../plans/carry/change-parts.ts";
 import type { ChangeParts } from "../../plans/carry/compare-changes.ts";
 import { explainedDifferences } from "../../plans/carry/explain-differences.ts";
 import { presentApprovals } from "../../plans/decisions/approver-standing.ts";
 import { planWindow } from "../../../base/stored/stored-plan.ts";
 import type { ServerContext } from "../../../inventory/server-context.ts";
 import { reviewedDigest } from "../../../base/stored/stored-procedure.ts";
-import { type ProcedureRun, runOfStep } from "./procedure-run.ts";
+import { runOfStep } from "./procedure-run.ts";
 import { recordFact } from "../../../../graph/plans/plan-facts.ts";
 import { type Approval, approvalsOf } from "../../plans/lifecycle/read-change.ts";
 
@@ -38,13 +38,12 @@ export async function approveStep(context: ServerContext, plan: string): Promise
 /** How the plan with header `now` differs from the reviewed preview. */
 export async function stepDifferences(
   context: ServerContext,
-  run: ProcedureRun,
   reviewed: string,
   now: string,
   compared: (parts: ChangeParts) => ChangeParts = (parts) => parts,
 ): Promise<readonly string[]> {
-  const approved = await markPredating(context, run.view.plan.contents, await stepParts(context, reviewed));
-  return explainedDifferences(context.store, compared(approved), compared(await stepParts(context, now)));
+  const approved = await stepParts(context, reviewed);
+  return explainedDifferences(context, compared(approved), compared(await stepParts(context, now)));
 }
 
 /** A changed policy does not stop an undo whose approvals still meet it. The store checks that they do. */
@@ -62,7 +61,6 @@ async function carryApprovals(context: ServerContext, view: PlanView, link: Step
   const isUndo = isUndoDue(link, Date.now());
   const differences = await stepDifferences(
     context,
-    run,
     reviewed,
     view.plan.digest,
     isUndo ? withoutRequirement : undefined,

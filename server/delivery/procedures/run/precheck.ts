@@ -30,7 +30,7 @@ export async function precheckProblem(
     if (step?.kind !== "change") continue;
     const name = stepText(index, step, device);
     const preview = await readPreview(context, forward);
-    const differences = await stepDifferences(context, run, step.plan, preview.plan.digest);
+    const differences = await stepDifferences(context, step.plan, preview.plan.digest);
     if (differences.length > 0) {
       const message = `${name} is no longer the reviewed change: ${differences.join("; ")}`;
       return { code: "stale", message, remedy: `tenure plan refresh ${plan}` };

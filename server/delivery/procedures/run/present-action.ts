@@ -22,7 +22,9 @@ export async function presentAction(store: GraphStore, run: ProcedureRun): Promi
   const [task] = run.progress.tasks;
   if (task === undefined) throw new RangeError(`procedure ${run.view.plan.plan} has no task`);
   const status = await runStatus(store, run);
-  const shown = { summary: status.activity ?? taskText(run), details: statusLines(status) };
+  // Temporal's UI shows these to anyone, and the report of a state check has addresses.
+  const details = statusLines({ ...status, report: [], finishedReport: [] });
+  const shown = { summary: status.activity ?? taskText(run), details };
   return { ...(await workOf(store, run, task)), sequence: run.progress.sequence, ...shown };
 }
 

@@ -66,6 +66,8 @@ interface Attempt {
   readonly stalePlans?: number | undefined;
   /** Of a check: when its time to settle ends. */
   readonly until?: number | undefined;
+  /** Of a check: by device, the number of its latest reads, in a row, that lacked a table. */
+  readonly failedReads?: Readonly<Record<string, number>> | undefined;
   /** Of a check: it has failed under a drain, and the partners are read before the procedure acts on that. */
   readonly failure?: Reason | undefined;
 }

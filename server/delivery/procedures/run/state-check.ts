@@ -3,6 +3,7 @@ import { exceptPatterns } from "../../../../analysis/health/plan-state.ts";
 import type { List } from "../../../../contract/list.ts";
 import type { RequestedRound } from "../../../../contract/procedure.ts";
 import type { StateOutcome } from "../../../../contract/workflows/state.ts";
+import { entriesFor } from "../../../../graph/documents/shared-documents.ts";
 import { loadList } from "../../../../graph/documents/stored-list.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import { visibleText } from "../../../../model/visible-text.ts";
@@ -12,22 +13,31 @@ import { compareTables } from "../../../../plan/state/compare-tables.ts";
 import { exceptHint } from "../../../../plan/state/except-hint.ts";
 import { type DeviceWrite, exemptDeletions } from "../../../../plan/state/exempt-deletions.ts";
 import { isLowerCount } from "../../../../plan/state/state-change.ts";
-import type { ExpectedState, Subjects } from "../../../../plan/state/expected-state.ts";
+import { type ExpectedState, NO_SUBJECTS, joinedSubjects } from "../../../../plan/state/expected-state.ts";
 import { assumedOriginal } from "../../../../plan/state/gained-rows.ts";
+import { needsAnotherRead } from "../../../../plan/state/settling.ts";
 import { comparisonLines, stateFailures } from "../../../../plan/state/state-text.ts";
-import type { StateTable } from "../../../../plan/state/tables.ts";
+import { statedExceptions } from "../../../../plan/state/stated-losses.ts";
+import type { DeviceTables, StateTable } from "../../../../plan/state/tables.ts";
 import { storedSection } from "../../../base/stored/plan-document.ts";
+import { planContents } from "../../../base/stored/stored-plan.ts";
 import { storedTables, tablesRead } from "../../../intent/state/stored-tables.ts";
 import { requestOf, storedHeader } from "../../../base/stored/stored-procedure.ts";
 import { type ProcedureRun, effectsOf, presentDrainedRead, presentSteps } from "./procedure-run.ts";
 import { inheritedPlans } from "./temporary-steps.ts";
 
-export interface CheckResult {
+interface DeviceResult {
   /** Empty if it passes. */
   readonly failures: readonly string[];
   /** A count is lower than before, though not enough to fail. It may still rise. */
   readonly isRecovering: boolean;
+  /** The failures are only failed reads that must be repeated. */
+  readonly needsRead: boolean;
   readonly report: readonly string[];
+}
+
+export interface CheckResult extends DeviceResult {
+  readonly failedReads: Readonly<Record<string, number>>;
 }
 
 const REPORT_LINES = 40;
@@ -56,29 +66,44 @@ export async function checkState(
   const plans = plansInEffect(run, requested);
   const deletedOn = exemptDeletions(await writesOf(store, plans));
   const isOfOldRevert = run.isRevert && requested?.baseline === undefined;
-  const results: CheckResult[] = [];
+  const stated = await statedLosses(store, plans);
+  const suppliers: Pick<DeviceTables, "name" | "tables">[] = [];
+  for (const { device, name } of stated === undefined ? [] : step.devices)
+    suppliers.push({ name, tables: await tablesOf(store, baseline, device) });
+  const results: DeviceResult[] = [];
+  const failedReads: Record<string, number> = {};
   for (const { device, name, gained = [], except = [] } of step.devices) {
     const before = await tablesOf(store, baseline, device);
     const assumed = isOfOldRevert ? assumedOriginal(before, gained) : undefined;
     const original = originalReads === undefined ? assumed : await tablesOf(store, originalReads, device);
     const comparison = compareTables(before, await tablesOf(store, reads, device), {
-      except: exceptPatterns([...(step.except ?? []), ...except]),
+      except: [
+        ...exceptPatterns([...(step.except ?? []), ...except]),
+        ...statedExceptions(stated, { name, tables: before }, suppliers),
+      ],
       deleted: deletedOn(device),
       expected: await expectedOn(store, plans, device),
       tolerance: step.tolerance,
       original,
     });
     const hint = run.isRevert || run.progress.isGoingBack ? [] : exceptHint(comparison);
+    if (comparison.notCompared.some(({ hadRows }) => hadRows))
+      failedReads[device] = (run.progress.attempt?.failedReads?.[device] ?? 0) + 1;
+    const hasLoss = comparison.changes.some(({ verdict }) => verdict === "loss");
     results.push({
       failures: stateFailures(comparison)
         .slice(0, DEVICE_LINES)
         .map((text) => visibleText(`${name}: ${text}`)),
       isRecovering: comparison.changes.some(isLowerCount),
+      needsRead: !hasLoss && needsAnotherRead({ failedReads: failedReads[device] }),
       report: [...shortened(comparisonLines(`State of ${name}`, comparison), DEVICE_LINES), ...hint],
     });
   }
+  const failing = results.filter(({ failures }) => failures.length > 0);
   return {
-    failures: results.flatMap(({ failures }) => failures),
+    failures: failing.flatMap(({ failures }) => failures),
+    needsRead: failing.length > 0 && failing.every(({ needsRead }) => needsRead),
+    failedReads,
     isRecovering: results.some(({ isRecovering }) => isRecovering),
     report: shortened(
       results.flatMap(({ report }) => report),
@@ -101,6 +126,15 @@ function plansInEffect(run: ProcedureRun, requested: RequestedRound | undefined)
   const effects = effectsOf(run);
   const own = stepsInEffect(presentSteps(run), effects).flatMap((index) => effects.get(index)?.plan ?? []);
   return [...(requested?.earlierPlans ?? []), ...inheritedPlans(run), ...own];
+}
+
+async function statedLosses(store: GraphStore, plans: readonly string[]): Promise<readonly string[] | undefined> {
+  const stated: string[] = [];
+  for (const plan of plans) {
+    const view = await store.plan(plan);
+    if (view !== undefined) stated.push(...((await storedHeader(store, view.plan.digest)).expectLoss ?? []));
+  }
+  return stated.length === 0 ? undefined : stated;
 }
 
 async function writesOf(store: GraphStore, plans: readonly string[]): Promise<readonly DeviceWrite[]> {
@@ -128,11 +162,13 @@ async function expectedOn(store: GraphStore, plans: readonly string[], device: s
     const own = (await store.outcomes(plan)).find((each) => each.device === device);
     const before = own?.outcome.state?.find((report) => report.device === device)?.before;
     const expected = before === undefined ? undefined : (await storedTables(store, before)).expected;
-    if (expected !== undefined) predictions.push(expected);
+    const view = await store.plan(plan);
+    const [planned] = view === undefined ? [] : entriesFor((await planContents(store, view.plan)).sections, [device]);
+    const down = planned && (await storedSection(store, planned.section)).takesDown;
+    predictions.push(expected ?? { down: down ?? NO_SUBJECTS, up: NO_SUBJECTS });
   }
-  return { down: joined(predictions.map(({ down }) => down)), up: joined(predictions.map(({ up }) => up)) };
-}
-
-function joined(all: readonly Subjects[]): Subjects {
-  return { interfaces: all.flatMap(({ interfaces }) => interfaces), sessions: all.flatMap(({ sessions }) => sessions) };
+  return {
+    down: joinedSubjects(predictions.map(({ down }) => down)),
+    up: joinedSubjects(predictions.map(({ up }) => up)),
+  };
 }

@@ -12,14 +12,20 @@ import { writtenPlans } from "../applied-pulls.ts";
 import type { CiContext } from "../ci-context.ts";
 import type { CiJob } from "../ci-log.ts";
 import { latePlansOf, onlyLateDevices } from "../../../delivery/plans/lifecycle/plan-questions.ts";
-import type { ChangePlan } from "../../../../plan/lifecycle/change.ts";
+import type { ChangePlan, WriteAtRisk } from "../../../../plan/lifecycle/change.ts";
+import { risksText, statusOf } from "../../../../plan/lifecycle/status.ts";
+import { readChange } from "../../../delivery/plans/lifecycle/read-change.ts";
 
 export interface Delivery {
   /** The names of the devices that lack the change, and get it when they answer. */
   readonly late?: readonly string[] | undefined;
   /** There are late devices, and no device has the change yet. */
   readonly unsent?: true | undefined;
-  /** Why a plan that was applied before the merge needs a person. */
+  /** Why the change is pending on a device that is not late: Tenure retries a save, or a resource waits. */
+  readonly unsaved?: string | undefined;
+  /** `unsaved` is only about resources that wait. */
+  readonly onlyWaits?: true | undefined;
+  /** Why a plan that was applied needs a person. */
   readonly incomplete?: string | undefined;
 }
 
@@ -35,9 +41,25 @@ export async function deliveryOf(context: CiContext, job: CiJob, view: PlanView)
     if (incomplete !== undefined) return { incomplete };
     for (const name of names ?? []) late.add(name);
   }
-  if (late.size === 0) return {};
-  for (const each of plans) if (await hasChangedDevice(context, each)) return { late: [...late] };
-  return { late: [...late], unsent: true };
+  const risks = await risksOf(store, plans);
+  if (risks.incomplete !== undefined || late.size === 0) return risks;
+  for (const each of plans) if (await hasChangedDevice(context, each)) return { ...risks, late: [...late] };
+  return { ...risks, late: [...late], unsent: true };
+}
+
+async function risksOf(store: GraphStore, plans: readonly PlanView[]): Promise<Delivery> {
+  const pending: WriteAtRisk[] = [];
+  for (const view of plans) {
+    const change = await readChange(store, view);
+    const { atRisk = [] } = change;
+    if (atRisk.length === 0) continue;
+    const { status, reason } = statusOf(change, { now: Date.now() });
+    if (status === "needs-attention") return { incomplete: reason };
+    if (status === "pending") pending.push(...atRisk);
+  }
+  if (pending.length === 0) return {};
+  const saves = pending.filter(({ waits }) => !waits);
+  return saves.length === 0 ? { unsaved: risksText(pending), onlyWaits: true } : { unsaved: risksText(saves) };
 }
 
 async function unreachedText(store: GraphStore, view: PlanView): Promise<string | undefined> {

@@ -125,7 +125,8 @@ async function changedDesiredState(context: CiContext, draft: Draft, put: number
 
 async function changedRequirement(context: CiContext, { header, sections, body }: Draft): Reasons {
   try {
-    const plan = { direction: header.direction, sections, body, isOwnershipOnly: false };
+    const stateCheck = header.noCheck ? "skip" : "run";
+    const plan = { direction: header.direction, sections, body, isOwnershipOnly: false, stateCheck } as const;
     const { approval } = await planRequirement(context, context.approvalPolicy, plan);
     return jsonDigest([approval]) === jsonDigest([header.approval])
       ? []

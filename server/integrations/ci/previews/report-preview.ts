@@ -2,10 +2,11 @@
 import { PlanState } from "../../../../contract/plan-state.ts";
 import { previewBlockers } from "../../../delivery/plans/known-blockers.ts";
 import { reviewOf } from "../../../delivery/plans/plan-review.ts";
-import { storedRouteWarnings, unlessPruned } from "../../../base/stored/stored-plan.ts";
+import { omittedNoteWarnings } from "../../../delivery/plans/plan-detail.ts";
+import { keptContents, storedRouteWarnings, unlessPruned } from "../../../base/stored/stored-plan.ts";
 import { headAttempts, heldError, holderOf } from "../applied-pulls.ts";
 import { jsonDigest } from "../../../base/json-digest.ts";
-import { shownChange } from "../change-digest.ts";
+import { hasSameReads, shownChange } from "../change-digest.ts";
 import type { CiContext } from "../ci-context.ts";
 import { type CiJob, KEEP_MS, laterJobs, pullRecord, savePull } from "../ci-log.ts";
 import { isAmbiguous } from "../count-reviews.ts";
@@ -17,9 +18,6 @@ import { reviewVerdict } from "../reviews/review-verdict.ts";
 import { cancelledPlans } from "./cancelled-plans.ts";
 import { type Draft, readDraft, shownPreviews } from "./draft.ts";
 import { changesSincePreview, outdatedBecause } from "./outdated.ts";
-import type { ProposalDocument } from "../../../../contract/documents.ts";
-import { sharedDocument } from "../../../../graph/documents/shared-documents.ts";
-import { noteWarnings } from "../../../../plan/review/header-notes.ts";
 import { withWarnings } from "../../../../plan/review/fold-warnings.ts";
 import { reasonMessages } from "../../../../plan/review/reason.ts";
 import { plannedSetLines } from "../../../delivery/plans/render-plan.ts";
@@ -104,10 +102,8 @@ async function update(context: CiContext, job: CiJob, polls: boolean): Changes {
   };
 }
 
-/** A header in the early format lacks the notes of its proposal. */
-async function omittedNotes({ read }: CiContext, { job, header }: Draft): Promise<readonly string[]> {
-  if (job.earlyFormat === undefined || header.proposal === undefined) return [];
-  return noteWarnings(await sharedDocument<ProposalDocument>(read, header.proposal));
+async function omittedNotes({ store }: CiContext, { headerDigest, contentsDigest }: Draft): Promise<readonly string[]> {
+  return omittedNoteWarnings(store, headerDigest, (await keptContents(store, contentsDigest))?.notes);
 }
 
 async function routeWarnings({ store }: CiContext, { job, contentsDigest }: Draft): Promise<readonly string[]> {
@@ -167,7 +163,10 @@ async function show(context: CiContext, job: CiJob, report: Report): Promise<str
   const showing = { commit: job.commit.id, digest, change, input: job.input };
   const last = record.shown.at(-1);
   const isSame =
-    last?.commit === showing.commit && last.digest === digest && (last.change ?? change)?.reads === change?.reads;
+    last?.commit === showing.commit &&
+    last.digest === digest &&
+    hasSameReads(last.change, change) &&
+    last.change?.losses === change?.losses;
   // The forge may store the text although its reply is lost.
   if (!isSame)
     await savePull(log, {

@@ -1,7 +1,7 @@
 /** Whether the reviews of a pull request will approve the plan that it shows. */
 import { scopeFor } from "../../../../model/scoped-roles.ts";
 import { reviewCoverage } from "../../../../plan/approval/commit-reviews.ts";
-import { teamsNeedingAuthor } from "../../../../plan/approval/team-consent.ts";
+import { blockedTeamNotes, teamsNeedingAuthor } from "../../../../plan/approval/team-consent.ts";
 import { namesText } from "../../../../plan/text/value-text.ts";
 import type { CommitStatus, PullRequest } from "../../../base/forges/forge.ts";
 import { userOf } from "../../../base/forges/settings.ts";
@@ -46,7 +46,7 @@ export async function reviewVerdict(context: CiContext, draft: Draft, pull: Pull
   const opener = userOf(settings, pull.author ?? "") ?? "";
   const approvers = [...refusals.keys()].filter((user) => mayApprove(user) && user !== opener);
   const commits = job.commitAuthors ?? [job.authors];
-  const coverage = reviewCoverage({ policy, needs, submitter: job.actor ?? "", commits, reviewers, approvers });
+  const coverage = reviewCoverage({ policy, needs, submitter: job.actor ?? "", opener, commits, reviewers, approvers });
   if (coverage.kind === "approved")
     return { state: "success", description: `Approved by ${namesText(reviewers)}`, notes, mutual: coverage.mutual };
   if (needs.author === "may-not-approve")
@@ -64,6 +64,7 @@ export async function reviewVerdict(context: CiContext, draft: Draft, pull: Pull
       (team) =>
         `Team ${team} cannot consent without ${opener}, who opened this pull request. Let another person make the change, or add a member to the team.`,
     ),
+    ...blockedTeamNotes({ policy, needs, submitters: [job.actor ?? ""], opener, authors: job.authors }),
   );
   if (job.authors.length > 1)
     notes.push(

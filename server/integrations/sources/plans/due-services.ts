@@ -4,6 +4,7 @@ import { canonicalJson, digestOf } from "../../../../graph/canonical-json.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import { namesText } from "../../../../plan/text/value-text.ts";
 import type { ServiceState } from "../../../../services/desired-state.ts";
+import { emptiedSelectorRemedy, emptiedSelectors } from "../../../../services/inputs/instance-targets.ts";
 import type { InventoryDevice } from "../../../../services/inputs/inventory.ts";
 import { type OutdatedReason, remedyCommand } from "../../../../services/inputs/outdated-reason.ts";
 import { outdatedReasons } from "../../../../services/inputs/outdated.ts";
@@ -51,7 +52,10 @@ export async function dueServices(
     if (!own.some(({ reason }) => reason.remedy === "refresh")) continue;
     const refreshed = reasons.filter(({ reason }) => reason.remedy === "refresh");
     const inactive = inactiveDevices(service, refreshed, byName);
+    const emptied = emptiedSelectors(service, targets, present);
     if (service.paused) note(`outdated, but paused. Run: tenure service resume ${name}`);
+    else if (emptied.length > 0)
+      note(`not planned, because no device matches ${emptied.join(" or ")}; ${emptiedSelectorRemedy(name)}`);
     else if (inactive.length > 0)
       note(
         `not planned, because that could contact ${namesText(inactive)}, which NetBox does not list as active. To plan it: tenure service refresh ${name}`,

@@ -4,7 +4,7 @@ import type { SyncReport } from "../../../../contract/api/sources/views.ts";
 import type { SubmissionDocument } from "../../../../contract/documents.ts";
 import { Message } from "../../../../contract/messages.ts";
 import { FINAL_PLAN_STATES, PlanState } from "../../../../contract/plan-state.ts";
-import { canonicalJson } from "../../../../graph/canonical-json.ts";
+import { storeSubmission } from "../../../base/stored/stored-submission.ts";
 import type { PlanView } from "../../../../graph/reads.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import { namesText } from "../../../../plan/text/value-text.ts";
@@ -71,7 +71,7 @@ async function openPlan(
     refresh: due.services,
     repair: false,
   };
-  const document = await context.store.documents.put(canonicalJson(refresh));
+  const document = await storeSubmission(context, refresh);
   const title = `sync ${settings.name}: refresh ${namesText(due.services)}`.slice(0, 120);
   await startChange(
     context,

@@ -9,7 +9,6 @@ import type { DataNode, DataTree } from "../../../../model/tree.ts";
 import type { UnmanagedNode } from "../../../../model/unmanaged.ts";
 import { valuesEqual } from "../../../../model/value.ts";
 import { DesiredScope, withStoredNodes } from "../../../../plan/device/scope/desired-scope.ts";
-import { type DeviceProfile, isSecretLeaf } from "../../../../plan/device/device-profile.ts";
 import { redactRecord } from "../../../../plan/device/secrets/redact-stored.ts";
 import { isLesson } from "../../../../plan/device/device-memory.ts";
 import { inWordsOf } from "../../../../plan/device/device-words.ts";
@@ -61,7 +60,7 @@ export async function configurationToImport(
   const usedByServices = new Set(desired.links.map(({ path }) => index.covering(path)));
   const isDropped = (node: UnmanagedNode | undefined): boolean =>
     (node?.reason === "other-model" || node?.reason === "secret-key") && !usedByServices.has(node);
-  const staysClear = await clearValueTest(context, desired, profile);
+  const staysClear = await clearValueTest(context, desired);
   const respelled = inWordsOf(stored.value, shown, known, { kind: "desired" }).tree;
   const taken = withStoredNodes(respelled, stored.value, (node, other, path) => {
     if (other !== undefined) return staysClear(node, other, path);
@@ -86,12 +85,11 @@ export async function configurationToImport(
 
 /**
  * An unchanged clear value is not replaced by its encrypted form if a service requires it, since the service would
- * become inconsistent, or if only a preview encrypted it.
+ * become inconsistent.
  */
 async function clearValueTest(
   context: ServerContext,
   { device, links }: DesiredDevice,
-  profile: DeviceProfile,
 ): Promise<(stored: DataNode, taken: DataNode, path: InstancePath) => boolean> {
   const box = await context.openSecrets?.();
   const required = new Set(links.filter(({ value }) => value?.kind === "plain").map(({ path }) => path));
@@ -99,7 +97,7 @@ async function clearValueTest(
     if (box === undefined || stored.kind !== "leaf" || taken.kind !== "leaf") return false;
     if (stored.value.kind !== "plain" || taken.value.kind !== "sealed") return false;
     const path = formatInstancePath(at);
-    if (isSecretLeaf(profile, stored.schema) && !required.has(path)) return false;
+    if (!required.has(path)) return false;
     return valuesEqual(box.seal({ ...stored.value, device, path }).sealed, taken.value);
   };
 }
@@ -116,7 +114,7 @@ export async function redacted<T extends { readonly device: string; readonly pat
     const [device, schema] = [devices.get(record.device), schemas.get(record.device)];
     return device === undefined || schema === undefined
       ? record
-      : redactRecord(record, schema, (node) => context.isSecret(device, node));
+      : redactRecord(record, schema, (node, text) => context.isSecret(device, node, text));
   });
 }
 

@@ -82,14 +82,6 @@ export async function awaitsRestore(store: GraphStore, id: string): Promise<bool
   return (await isReplaced(store, id)) || hasCondition(store, id, RESTORING);
 }
 
-export function replacedRefusal({ name, commitClass }: DeviceRecord): string {
-  const restore =
-    commitClass === "read-only"
-      ? "restore its configuration out of band"
-      : `tenure plan create --device ${name} --direction enforce`;
-  return `${name} may be new hardware, and an import would overwrite its desired configuration. If it is, run: tenure import ${name} --keep-desired; then: ${restore}. If its configuration is the right one, run: tenure import ${name} --overwrite-desired`;
-}
-
 /** The desired nodes in the form of another schema, without those that it does not allow. */
 export function desiredItemsFor(desired: DesiredDevice, schema: Schema): readonly Item[] {
   const items = Array.from(desired.items.values(), ({ item }) => item);

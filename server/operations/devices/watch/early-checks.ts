@@ -1,11 +1,10 @@
-/** Checks devices ahead of their schedule. Devices that are due together share a workflow. */
-import type { DriftWatch } from "../../../../contract/api/devices/watches.ts";
+/** Checks devices outside the schedules of watches. Devices that are due together share a workflow. */
 import { workflowId } from "../../../../contract/workflows.ts";
 import { storeList } from "../../../../graph/documents/stored-list.ts";
 import type { RequestContext } from "../../../inventory/request-context.ts";
 import { newRunId } from "../../../base/new-id.ts";
 import { type Burst, withRequest } from "../../../base/background/burst.ts";
-import { devicesBeingChanged, watchedDevices } from "./watched-devices.ts";
+import { devicesBeingChanged } from "./watched-devices.ts";
 
 const MAX_RUNS = 4;
 
@@ -24,18 +23,18 @@ export class EarlyChecks {
   }
 
   /** A device keeps waiting while it is being checked or changed. Calls must not overlap. */
-  async startDue(watches: readonly DriftWatch[]): Promise<void> {
+  async startDue(checkable: () => Promise<ReadonlySet<string>>): Promise<void> {
     const { store, temporal } = this.#context;
     const due = [...this.#waiting].flatMap(([device, burst]) => (burst.due <= performance.now() ? [device] : []));
     if (due.length === 0) return;
     for (const id of this.#running.keys()) if ((await temporal.state(id))?.kind !== "running") this.#running.delete(id);
     if (this.#running.size >= MAX_RUNS) return;
-    const watched = await watchedDevices(store, watches);
+    const wanted = await checkable();
     const busy = new Set([...(await devicesBeingChanged(store)).keys(), ...[...this.#running.values()].flat()]);
     const ready = due.filter((device) => !busy.has(device));
     // Before the read starts, so that a later notification asks for another check.
     for (const device of ready) this.#waiting.delete(device);
-    await this.#start(ready.filter((device) => watched.has(device)));
+    await this.#start(ready.filter((device) => wanted.has(device)));
   }
 
   async #start(devices: readonly string[]): Promise<void> {

@@ -7,13 +7,16 @@ import { storeList } from "../../../../graph/documents/stored-list.ts";
 import type { WatchSchedules } from "../../../../runtime/temporal/watch-schedules.ts";
 import type { RequestContext } from "../../../inventory/request-context.ts";
 import { EarlyChecks } from "./early-checks.ts";
+import { PeriodicChecks } from "./periodic-checks.ts";
 import { SubscriptionLeases } from "./subscription-leases.ts";
 import { WatchRegistry } from "./watch-registry.ts";
-import { type WatchedDevice, devicesBeingChanged, watchedDevices } from "./watched-devices.ts";
+import { type WatchedDevice, devicesBeingChanged, importedDevices, watchedDevices } from "./watched-devices.ts";
 import { recordSkippedChecks } from "../../../inventory/disk/skipped-checks.ts";
 
 interface WatchOptions extends Pick<RequestContext, "store" | "temporal" | "tasks" | "referenceOf" | "readMemory"> {
   readonly schedules: WatchSchedules;
+  /** The interval of the checks that need no watch. Undefined: there are none. */
+  readonly everyMs: number | undefined;
 }
 
 export class WatchService {
@@ -34,7 +37,7 @@ export class WatchService {
     watchedDevices: async ({ watch: name }) => {
       const { store } = this.#options;
       const watch = await this.registry.scheduled(name);
-      if (watch === undefined) return [];
+      if (watch === undefined || store.losses.isPaused) return [];
       return storeList(store, await this.#deferApplying([...(await watchedDevices(store, [watch])).keys()]));
     },
     deferIfApplying: async ({ device }) => (await this.#deferApplying([device])).length === 0,
@@ -43,13 +46,18 @@ export class WatchService {
   /** Returns the function that stops it. */
   async start(): Promise<() => Promise<void>> {
     await this.registry.load();
+    const { store, everyMs } = this.#options;
+    store.running.reads.schedule = { everyMs, watches: () => this.registry.watches };
+    const periodic = everyMs === undefined ? undefined : new PeriodicChecks(store, everyMs);
     let hasSchedules = false;
     return this.#options.tasks.start("drift-checks", async () => {
-      await recordSkippedChecks(this.#options.store);
+      await recordSkippedChecks(store);
       if (!hasSchedules) await this.registry.restoreSchedules();
       hasSchedules = true;
       await this.dropRemovedDevices();
-      await this.#early.startDue(this.registry.watches);
+      if (store.losses.isPaused) return;
+      for (const device of (await periodic?.due(this.registry.watches)) ?? []) this.#early.request(device);
+      await this.#early.startDue(() => this.#checkable());
     }).stop;
   }
 
@@ -59,10 +67,9 @@ export class WatchService {
 
   /** The devices that should have a subscription. */
   subscribable(): Promise<ReadonlyMap<string, WatchedDevice>> {
-    return watchedDevices(
-      this.#options.store,
-      this.registry.watches.filter(({ notifications }) => notifications),
-    );
+    const { store } = this.#options;
+    const watches = this.registry.watches.filter(({ notifications }) => notifications);
+    return watchedDevices(store, store.losses.isPaused ? [] : watches);
   }
 
   async receive(report: WorkerReport): Promise<Assignment> {
@@ -80,6 +87,14 @@ export class WatchService {
     const sites = new Map([...wanted].map(([id, { record }]) => [id, record.site ?? ""]));
     const assigned = this.leases.renew(report, sites, now).flatMap((id) => wanted.get(id) ?? []);
     return Object.fromEntries(assigned.map((each) => [each.record.id, versionOf(each)]));
+  }
+
+  /** A device may have been paused, or have lost its watch, since its check was requested. */
+  async #checkable(): Promise<ReadonlySet<string>> {
+    const { store, everyMs } = this.#options;
+    const periodic = everyMs === undefined ? [] : await importedDevices(store);
+    const watched = await watchedDevices(store, this.registry.watches);
+    return new Set([...watched.keys(), ...periodic.flatMap(({ id, state }) => (state === "managed" ? id : []))]);
   }
 
   /** Returns the devices that can be checked now. */

@@ -3,7 +3,7 @@ import { PlanState } from "../../../../contract/plan-state.ts";
 import type { DeviceRecord } from "../../../../graph/journal/device-record.ts";
 import { appliedDevices, planContents } from "../../../base/stored/stored-plan.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
-import { filterDevices, isSelector } from "../../../../model/device-selector.ts";
+import { selectedBy } from "../../../inventory/devices/read-ages.ts";
 
 export interface WatchedDevice {
   readonly record: DeviceRecord;
@@ -16,16 +16,15 @@ export async function watchedDevices(
   watches: readonly DriftWatch[],
 ): Promise<ReadonlyMap<string, WatchedDevice>> {
   if (watches.length === 0) return new Map();
-  const revisions = await store.newestRevisions();
-  const imported = (await store.devices()).filter(({ id }) => revisions.has(id));
-  return new Map(watches.flatMap((watch) => selected(watch, imported).map((record) => [record.id, { record, watch }])));
+  const imported = await importedDevices(store);
+  return new Map(
+    watches.flatMap((watch) => selectedBy(watch, imported).map((record) => [record.id, { record, watch }])),
+  );
 }
 
-function selected({ devices }: DriftWatch, records: readonly DeviceRecord[]): readonly DeviceRecord[] {
-  if (devices.length === 0) return records;
-  const ids = new Set(devices);
-  const matches = devices.filter(isSelector).flatMap((selector) => filterDevices(selector, records));
-  return [...records.filter(({ id }) => ids.has(id)), ...matches];
+export async function importedDevices(store: GraphStore): Promise<readonly DeviceRecord[]> {
+  const revisions = await store.newestRevisions();
+  return (await store.devices()).filter(({ id }) => revisions.has(id));
 }
 
 /**

@@ -1,0 +1,20 @@
+/** Facts about a write that a device has applied and may not keep. They end when their cause does. */
+import type { GraphStore } from "../store.ts";
+import { type WriteFactType, planOfSubject } from "./plan-facts.ts";
+
+export interface WriteFact {
+  readonly plan: string;
+  /** Its id. */
+  readonly device: string;
+  readonly message: string;
+  /** In epoch milliseconds. */
+  readonly since: number;
+}
+
+/** Usually there are none, and asking costs no query. */
+export async function writeFacts(store: GraphStore, type: WriteFactType): Promise<readonly WriteFact[]> {
+  return (await store.trueConditions(type)).flatMap(({ subject, message, time }) => {
+    const [plan, device] = planOfSubject(subject)?.split("/") ?? [];
+    return plan === undefined || device === undefined ? [] : { plan, device, message, since: Date.parse(time) };
+  });
+}
