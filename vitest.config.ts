@@ -3,6 +3,7 @@ import { type TestProjectInlineConfiguration, defineConfig } from "vitest/config
 import { LARGE_UNIT_TESTS } from "./test/areas.ts";
 import { builtImports } from "./test/support/built-imports.ts";
 import { PATIENCE_MS } from "./test/support/eventually.ts";
+import { EveryRunFirst } from "./test/support/every-run-first.ts";
 import { CPU_TUNING } from "./test/support/v8-flags.ts";
 
 /** Set by `scripts/test.mjs`, which builds first. A direct `npx vitest` imports the sources. */
@@ -19,8 +20,6 @@ const firstTier = {
 };
 
 const withoutTemporal = { setupFiles: ["./test/safety/workflow-stand-in.ts"] };
-
-const MODEL_EXAMPLES = ["test/model/main-examples.test.ts"];
 
 /** These set up Temporal's runtime, which is process-wide. */
 const OWN_PROCESS = [
@@ -87,6 +86,7 @@ export default defineConfig({
   plugins: built ? [builtImports(import.meta.dirname)] : [],
   test: {
     pool: "forks",
+    sequence: { sequencer: EveryRunFirst },
     execArgv: [...HEAP_TUNING, ...CPU_TUNING],
     reporters: ["default", "./test/support/counts-reporter.ts"],
     env: {
@@ -113,11 +113,10 @@ export default defineConfig({
       project("unit", ["unit", "golden"], { ...firstTier, isolate: false, exclude: LARGE_UNIT_TESTS }),
       project("large-unit", [], { ...firstTier, isolate: false, include: LARGE_UNIT_TESTS }),
       project("stories", ["stories"], { ...firstTier, ...shared }),
-      project("model", [], { ...firstTier, ...shared, include: MODEL_EXAMPLES }),
       project("safety", [], { ...firstTier, ...withoutTemporal, include: ["test/safety/*.test.ts"] }),
       project("property", ["property"], { isolate: false }),
       project("sweeps", ["safety/sweeps"], withoutTemporal),
-      project("pipeline", ["pipeline", "model"], { ...shared, exclude: MODEL_EXAMPLES }),
+      project("pipeline", ["pipeline", "model"], shared),
       project("integration", ["integration"], { ...shared, exclude: OWN_PROCESS }),
       project("workflows", [], { ...withWorkflows, include: OWN_PROCESS }),
       project("compat", ["compat"], withWorkflows),

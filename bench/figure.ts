@@ -120,6 +120,10 @@ export function medianSample(samples: readonly Sample[]): Sample {
   return { wall: median(samples.map(({ wall }) => wall)), cpu: median(samples.map(({ cpu }) => cpu)) };
 }
 
+export function sumOf(samples: readonly Sample[]): Sample {
+  return samples.reduce((sum, { wall, cpu }) => ({ wall: sum.wall + wall, cpu: sum.cpu + cpu }), { wall: 0, cpu: 0 });
+}
+
 export function median(values: readonly number[]): number {
   if (values.length === 0) throw new RangeError("no samples for the median");
   const sorted = [...values].sort((a, b) => a - b);

@@ -11,7 +11,8 @@ import {
 } from "./figure.ts";
 import { againstPeer, elapsedFigure, runPeer } from "./fleet/against-peer.ts";
 import { changeFigures, providerFigures } from "./fleet/changes.ts";
-import { checkedChangeFigures } from "./fleet/checked-change.ts";
+import { checkedChangeFigures, policyEditFigures } from "./fleet/checked-change.ts";
+import { inertChangeFigures } from "./fleet/inert-change.ts";
 import { fullTableFigures } from "./fleet/full-table.ts";
 import type { FleetShape } from "./fleet/devices.ts";
 import { memoryFigures, scaleFigures } from "./fleet/growth.ts";
@@ -28,6 +29,7 @@ import { runningFigures } from "./fleet/running.ts";
 import { stateReportFigures } from "./fleet/state-report.ts";
 import { heldFigures } from "./fleet/held.ts";
 import { eachFigures, procedureFigures } from "./fleet/procedures.ts";
+import { periodicCheckFigures } from "./fleet/periodic-checks.ts";
 import { pullFigures } from "./fleet/pull.ts";
 import { toolFigures } from "./fleet/tools.ts";
 import { earlierChangeFigures, earlierHeldFigures } from "./fleet/earlier-commit.ts";
@@ -58,9 +60,12 @@ export const fleetBench: Bench = {
     tools: (options) => withFleet(shapeOf(options, 100, SMALL_LEAFS), (lab) => toolFigures(lab, options.runs)),
     age: (options) => withFleet(shapeOf(options, 8, SMALL_LEAFS), (lab) => ageFigures(lab, options.runs)),
     memory: (options) => withFleet(shapeOf(options, 100, 500), memoryFigures),
+    periodic: (options) => withFleet(shapeOf(options, 1000, SMALL_LEAFS), periodicCheckFigures),
     running: (options) => runningFigures(shapeOf(options, 50), options.runs),
     state: (options) => stateReportFigures(shapeOf(options, 50), options.runs),
     checked: ({ runs }) => checkedChangeFigures(runs),
+    "policy-edit": ({ runs }) => policyEditFigures(runs),
+    inert: (options) => inertChangeFigures(shapeOf(options, 20, SMALL_LEAFS), options),
     "full-table": fullTableFigures,
     held: heldFigures,
     earlier: (options) => earlierChangeFigures(shapeOf(options, 100, SMALL_LEAFS), options),

@@ -27,6 +27,7 @@ import { benchModules } from "./model/modules.ts";
 import { buildLibyangDiff } from "./plan/build-libyang-diff.ts";
 import { directoryFigures } from "./plan/directory.ts";
 import { discoveryFigures } from "./plan/discovery.ts";
+import { linkFigures } from "./plan/links.ts";
 import { CHANGES, type ListOrder, type TreePair, networkPair, rulePair } from "./plan/pair.ts";
 import { resourceFigures } from "./plan/resources.ts";
 
@@ -51,6 +52,7 @@ export const planBench: Bench = {
     "user-order": userOrderFigures,
     growth: growthFigures,
     fleet: fleetFigures,
+    links: linkFigures,
     resources: resourceFigures,
     discovery: discoveryFigures,
     directory: directoryFigures,

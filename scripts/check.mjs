@@ -13,8 +13,7 @@ const untyped = ["test", "bench", "vitest.config.ts"];
 
 const parts = [
   ["format", program("@biomejs", "biome", "bin", "biome"), "format"],
-  // TypeScript 7 is native and has no JavaScript API, so `typescript` stays installed for the tools that need one.
-  ["types", program("@typescript", "native", "bin", "tsc"), "-b"],
+  ["types", program("typescript", "bin", "tsc"), "-b"],
   ["lint of the source", ...lint, "--type-aware", ...untyped.flatMap((path) => ["--ignore-pattern", `/${path}`])],
   ["lint of tests", ...lint, ...untyped],
   [

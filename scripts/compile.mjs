@@ -10,9 +10,6 @@ import { root } from "./lib/setup.mjs";
 
 const RELATIVE_IMPORT = /(\b(?:from |import |import\()"\.\.?\/[^"\n]+)\.ts"/g;
 
-/** Modules that programs import from the package, by the path under which they were released. */
-const FORWARDED = { "goal/device-goal": "../codec/device-goal.js" };
-
 const sources = ["pure", "workflows", "node"]
   .flatMap((project) => JSON.parse(readFileSync(join(root, `tsconfig.${project}.json`), "utf8")).include)
   .filter((pattern) => !pattern.endsWith(".d.ts"));
@@ -55,8 +52,6 @@ const builds = await Promise.all([
 rmSync(join(root, "dist", "cli"), { recursive: true, force: true });
 // The worker's bundles replace their modules.
 const files = new Map(builds.flatMap(({ outputFiles }) => outputFiles).map(({ path, text }) => [path, text]));
-for (const [name, target] of Object.entries(FORWARDED))
-  for (const ending of [".js", ".d.ts"]) files.set(join(root, "dist", name + ending), `export * from "${target}";\n`);
 files.set(join(root, "dist", "build-id"), sourceDigest(root));
 for (const [path, text] of files) write(path, path.endsWith(".js") ? text.replace(RELATIVE_IMPORT, '$1.js"') : text);
 

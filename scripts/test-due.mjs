@@ -1,14 +1,16 @@
 // Prints which long runs are due. With --run it runs those, or the named ones, and records each that passes.
+// They run in a clone of the last commit, so work in this one can go on.
 //
 //   npm run test:due [-- --run [NAME..]]
-import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
 import { importTypeScript } from "./lib/import-typescript.mjs";
 import { run } from "./lib/run.mjs";
 import { SetupError, root, runCommand, setUp } from "./lib/setup.mjs";
+import { altersTests } from "./lib/test-variables.mjs";
 
 const RECORD = "test/green-runs.json";
-const MACHINE_SETTINGS = ["TENURE_PEERS_DIR", "TENURE_TEMPORAL_DOWNLOAD", "TENURE_DEBIAN_MIRROR"];
 
 await runCommand(async () => {
   const [option, ...names] = process.argv.slice(2);
@@ -19,19 +21,20 @@ await runCommand(async () => {
   const campaigns = await readCampaigns(repository);
   for (const campaign of campaigns) console.log(statusLine(campaign));
   if (option === undefined) return 0;
-  const due = campaigns.filter(({ reason }) => reason !== undefined);
-  return runAndRecord(names.length === 0 ? due : names.map((name) => named(campaigns, name)), repository);
+  if (repository.changedSince("HEAD").some((path) => path !== RECORD))
+    console.log("The runs test the last commit, without your uncommitted changes.");
+  const due = campaigns.filter(({ reason, isForRelease }) => reason !== undefined && !isForRelease);
+  return runAndRecord(names.length === 0 ? due : names.map((name) => named(campaigns, name)), repository.head());
 });
 
 /** Each campaign, with the commit of its last green run and the reason why it is due. */
 async function readCampaigns(repository) {
-  const { AREAS } = await importTypeScript("test/areas.ts");
   const { CAMPAIGNS } = await importTypeScript("test/campaigns.ts");
   const { reasonToRun } = await importTypeScript("test/support/selection/due.ts");
   const commits = readRecord();
   return CAMPAIGNS.map((campaign) => {
     const commit = commits[campaign.name];
-    return { ...campaign, commit, reason: reasonToRun(campaign, commit, { areas: AREAS, repository }) };
+    return { ...campaign, commit, reason: reasonToRun(campaign, commit, repository) };
   });
 }
 
@@ -46,25 +49,38 @@ function named(campaigns, name) {
   return campaign;
 }
 
-async function runAndRecord(campaigns, repository) {
-  const commit = repository.head();
-  const isAsCommitted = () => repository.changedSince(commit).every((path) => path === RECORD);
-  if (!isAsCommitted()) throw new SetupError("A run is recorded for a commit. Commit your changes first.");
+async function runAndRecord(campaigns, commit) {
+  using clone = mkdtempDisposableSync(join(tmpdir(), "tenure-campaign-"));
+  await git("clone", "--quiet", "--no-checkout", root, clone.path);
+  await git("-C", clone.path, "checkout", "--quiet", commit);
   const failed = [];
   for (const { name, command } of campaigns) {
-    const { code } = await run("sh", ["-c", command], { cwd: root, env: wholeRunEnvironment() });
-    if (!isAsCommitted()) throw new SetupError(`Files changed while ${name} ran, so it is not recorded.`);
+    const log = join(root, ".cache", `campaign-${name}.log`);
+    console.log(`${name} runs on ${commit.slice(0, 8)}. Its output is in ${log}`);
+    const options = { output: "keep", cwd: clone.path, env: wholeRunEnvironment() };
+    const { code } = await run("sh", ["-c", `${command} >"$0" 2>&1`, log], options);
     if (code === 0) record(name, commit);
-    else failed.push(name);
+    else {
+      console.log(`${name} FAILED. Read ${log}`);
+      failed.push(name);
+    }
   }
   if (failed.length > 0) throw new SetupError(`Failed: ${failed.join(", ")}.`);
   return 0;
 }
 
+async function git(...args) {
+  const { code, text } = await run("git", args, { output: "keep" });
+  if (code !== 0) throw new SetupError(`git ${args.join(" ")} failed:\n${text}`);
+}
+
 /** Without the variables that shorten a run or rewrite its expectations. With CI=true, a missing peer fails. */
 function wholeRunEnvironment() {
-  const altersRun = (name) => /^(TENURE_|UPDATE_)/.test(name) && !MACHINE_SETTINGS.includes(name);
-  return { ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !altersRun(name))), CI: "true" };
+  return {
+    ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !altersTests(name))),
+    TENURE_PEERS_DIR: resolve(process.env.TENURE_PEERS_DIR ?? join(root, ".cache", "peers")),
+    CI: "true",
+  };
 }
 
 function readRecord() {
@@ -73,5 +89,5 @@ function readRecord() {
 
 function record(name, commit) {
   writeFileSync(join(root, RECORD), `${JSON.stringify({ ...readRecord(), [name]: commit }, null, 2)}\n`);
-  console.log(`${name} passed. Commit ${RECORD}.`);
+  console.log(`${name} passed. Add ${RECORD} to your next commit.`);
 }

@@ -6,20 +6,22 @@
 // A file is run a second time, with the same seed, only after a recognised hang of a third-party program.
 import { randomInt } from "node:crypto";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { availableParallelism, tmpdir } from "node:os";
+import { availableParallelism, homedir, tmpdir } from "node:os";
 import { join } from "node:path";
 import { importTypeScript } from "./lib/import-typescript.mjs";
 import { run } from "./lib/run.mjs";
 import { SetupError, root, runCommand, setUp } from "./lib/setup.mjs";
+import { altersTests } from "./lib/test-variables.mjs";
 
 /** What `npm test` runs if no file is named. */
-const FIRST_TIER = { projects: ["unit", "safety", "stories", "model"], needs: ["temporal"] };
+const FIRST_TIER = { projects: ["unit", "stories"], needs: ["temporal"] };
 
 /** What `npm run test:all` adds to it. */
 const SECOND_TIER = {
   projects: [
     "large-unit",
     "property",
+    "safety",
     "sweeps",
     "pipeline",
     "integration",
@@ -43,7 +45,7 @@ const kinds = {
   quick: { projects: ["unit", "large-unit", "property"], needs: [] },
   peers: { projects: ["peers"], needs: ["temporal", "tests", "yang"] },
   site: {
-    projects: ["unit", "property", "site"],
+    projects: ["unit", "large-unit", "property", "site"],
     files: [
       "test/golden/site.",
       "test/property/hosts/site-",
@@ -59,6 +61,9 @@ const kinds = {
   postgres: { projects: ["postgres"], needs: [], env: { TENURE_POSTGRES_TESTS: "all" } },
   crash: { projects: ["crash", "crash-campaign"], needs: ["temporal"], env: { TENURE_CRASH_POINTS: "all" } },
 };
+
+const STATE = process.env.XDG_STATE_HOME ?? join(homedir(), ".local", "state");
+const PASSED_FILES = process.env.TENURE_PASSED_FILES ?? join(STATE, "tenure-ci", "passed-files");
 
 /** Separates our options, which reach the tests as environment variables, from vitest's arguments. */
 function readArguments(args) {
@@ -93,21 +98,39 @@ function seedOf(text = "") {
 }
 
 /** The test files for the changes since a commit. Prints why they are selected. */
-async function selectedFiles({ isQuick }, since) {
+async function selectedFiles({ isQuick }, since, passedFiles) {
   await setUp(["packages"]);
   const { filesForCi, filesForWorkingTree } = await importTypeScript("test/support/selection/selectors.ts");
   const { Repository } = await importTypeScript("test/support/selection/repository.ts");
   const repository = new Repository(root);
   if (!repository.hasCommit(since)) throw new SetupError(`--since takes a commit of this clone, not "${since}".`);
   const select = isQuick ? filesForWorkingTree : filesForCi;
-  const { files, explanation } = select(repository, since);
+  const { files, explanation } = select(repository, since, passedFiles);
   for (const line of explanation) console.log(`selection: ${line}`);
   return files;
 }
 
+/** Only a run that tests a commit exactly as CI does may write the record of passed files, or rely on it. */
+function isAsInCi(kind, given, settings) {
+  return (
+    process.env.CI === "true" &&
+    kind.projects.includes("postgres") &&
+    kind.env === undefined &&
+    Object.keys(settings).length === 0 &&
+    !Object.keys(process.env).some(altersTests) &&
+    given.every((arg) => /^(--maxWorkers=|--reporter=|[^-][^:]*$)/.test(arg))
+  );
+}
+
+async function recordingOfPasses() {
+  const { Repository } = await importTypeScript("test/support/selection/repository.ts");
+  return { TENURE_PASSED_FILES: PASSED_FILES, TENURE_TESTED_COMMIT: new Repository(root).cleanHead() };
+}
+
 await runCommand(async () => {
   const { kind, given, settings, since } = readArguments(process.argv.slice(2));
-  const files = since === undefined ? kind.files : await selectedFiles(kind, since);
+  const passedFiles = isAsInCi(kind, given, settings) ? PASSED_FILES : undefined;
+  const files = since === undefined ? kind.files : await selectedFiles(kind, since, passedFiles);
   if (files?.length === 0) {
     console.log("0 passed, 0 failed, 0 skipped");
     return 0;
@@ -117,7 +140,15 @@ await runCommand(async () => {
   const projects = kind.projects.flatMap((project) => ["--project", project]);
   const folder = mkdtempSync(join(tmpdir(), "tenure-test-"));
   const results = join(folder, "results.json");
-  const env = { ...kind.env, ...process.env, ...settings, TENURE_TEST_BUILT: "1", TENURE_TEST_RESULTS: results };
+  const recording = passedFiles === undefined ? {} : await recordingOfPasses();
+  const env = {
+    ...kind.env,
+    ...process.env,
+    ...settings,
+    ...recording,
+    TENURE_TEST_BUILT: "1",
+    TENURE_TEST_RESULTS: results,
+  };
   const test = (args) => run(process.execPath, [vitest, "run", ...projects, ...args], { cwd: root, env });
   const firstOption = given.findIndex((each) => each.startsWith("-"));
   const options = given.slice(firstOption);

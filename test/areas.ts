@@ -15,22 +15,40 @@ const nouns = (names: string): string[] =>
 /** These need no server, so `npm run test:changed` selects them by their imports. */
 export const QUICK_TESTS = ["test/{unit,golden}/**"];
 
-/** These take over two seconds of CPU time each. They run in the second tier, so that `npm test` stays short. */
+/** These take over a second of CPU time each. They run in the second tier, so that `npm test` stays short. */
 export const LARGE_UNIT_TESTS = [
   ...tests("golden", "whole-plan"),
-  ...tests("unit/resources", "stated-names document-notation srlinux-layout cli/reading cli/ports frr/*"),
-  ...tests("unit/analysis", "search-like-grep"),
-  ...tests("unit/client", "input-limits cli-offline-service"),
-  ...tests("unit/plan", "whole-requests state-entries"),
-  ...tests("unit/services", "services-limits nested/nested discovery/tenants"),
-  ...tests("unit/providers", "netconf-session gnmi/simulated-device restconf/simulated-device"),
-  ...tests("unit", "cli/access server/devices/managed-scope scripts/fuzz-targets worker/lost-threads"),
+  ...tests("unit/analysis", "impact/references search-like-grep"),
+  ...tests("unit/cli", "access busy-commands fallback-patterns kept-paths loading offline-text order policy-effects"),
+  ...tests("unit/cli", "reading"),
+  ...tests("unit/client", "cli-compare cli-init cli-offline-profile cli-offline-service cli-site compliance-offline"),
+  ...tests("unit/client", "input-limits"),
+  ...tests("unit/codec", "codec-cases codec-hostile"),
+  ...tests("unit/filters", "access-lists route-attributes"),
+  ...tests("unit/graph", "graph-snapshot journal-append journal-documents running-versions"),
+  ...tests("unit/model", "value-xsd-pattern yang-hostile yang-tolerance"),
+  ...tests("unit/plan", "plan-file state-entries whole-requests"),
+  ...tests("unit/providers", "gnmi/faulty-server gnmi/reply-shapes gnmi/simulated-device netconf-session"),
+  ...tests("unit/providers", "netconf-ssh-connection restconf/faulty-server restconf/simulated-device"),
+  ...tests("unit/resources", "adopted-edits cli/ports cli/reading cli/system delete-object document-notation effects"),
+  ...tests("unit/resources", "entry-indexes fabric-edits frr/* junos-inherited-ports missing-actions names"),
+  ...tests("unit/resources", "native-and-fabric native-settings release-shapes restored-entries srlinux-layout"),
+  ...tests("unit/resources", "stated-names unnumbered-peers"),
+  ...tests("unit/runtime", "schema-loader"),
+  ...tests("unit/scripts", "fuzz-targets"),
+  ...tests("unit/server", "changes/put-scope devices/managed-scope forges/configured-forges"),
+  ...tests("unit/services", "cost discovery/cost discovery/empty-device discovery/rest discovery/tenants"),
+  ...tests("unit/services", "exclusive/plans nested/nested ports/edit-ports pull/pasted-tickets pull/pull"),
+  ...tests("unit/services", "services-limits services-schemas"),
+  ...tests("unit/worker", "device-threads lost-threads policies"),
 ];
 
-/** Every CI run has these beside `npm test`: the stored formats, replay, and one story for each third-party server. */
+/** Every CI run has these beside `npm test`. The peers' tests are one story for each third-party server. */
 export const IN_EVERY_RUN = [
   ...LARGE_UNIT_TESTS,
-  ...tests("compat", "releases plan-formats package-modules */upgrade"),
+  ...tests("model", "main-examples"),
+  ...tests("safety", "*"),
+  ...tests("compat", "releases format-version */upgrade"),
   ...tests("replay", "*"),
   ...tests(
     "peers",
@@ -133,10 +151,16 @@ export const AREAS: readonly Area[] = [
     sources: ["analysis/health/**", "{plan,server/intent}/state/**", "activities/device/health/**"],
     tests: [
       ...tests("pipeline", "health state cli-state-checks"),
-      ...tests("peers", "operational-state frr-checked-changes"),
+      ...tests("peers", "operational-state frr-checked-changes frr-edits"),
       ...tests("vendors", "state-*"),
     ],
     story: tests("pipeline", "state"),
+  },
+  {
+    name: "links",
+    sources: ["analysis/links/**", ...nouns("links"), "{activities/device,server/delivery/plans/planning}/link-*"],
+    tests: [...tests("pipeline", "links links-slips"), ...tests("peers", "link-facts")],
+    story: tests("pipeline", "links"),
   },
   {
     name: "filters",
@@ -171,7 +195,7 @@ export const AREAS: readonly Area[] = [
     tests: [
       ...tests("integration/cli/campus", "*"),
       ...tests("pipeline", "campus-tickets cli-backups cli-devices cli-order cli-secrets dialect-change ios-reverts"),
-      ...tests("pipeline", "port-test preview-review restore"),
+      ...tests("pipeline", "own-files port-test preview-review restore"),
       ...tests("faults", "cli-*"),
       ...tests("model", "cli-lines"),
       ...tests("property/cli", "short-negations"),
@@ -183,7 +207,7 @@ export const AREAS: readonly Area[] = [
     name: "frr",
     sources: [...CLI_ENGINE, "plan/filters/**", "profiles/frr/**", "client/demo/frr-router.ts"],
     tests: [
-      ...tests("peers", "frr-!(maintenance|checked-changes|resource*)"),
+      ...tests("peers", "frr-!(maintenance|checked-changes|edits|resource*)"),
       ...tests("property/cli", "!(short-negations)"),
     ],
     story: tests("unit/cli", "*"),
@@ -232,7 +256,7 @@ export const AREAS: readonly Area[] = [
         "changed-* device-memory loaded-sections lock-check paused-writes retry-options",
       ),
       ...tests("integration/pipeline", "lost-thread unanswered-secrets"),
-      ...tests("pipeline", "faults overlapping-plans recovery rollout"),
+      ...tests("pipeline", "faults overlapping-plans recovery rollout saving"),
       ...tests("crash", "apply-sigkill planning-sigkill"),
     ],
     story: tests("safety", "matrix"),
@@ -325,9 +349,9 @@ export const AREAS: readonly Area[] = [
     tests: [
       ...tests(
         "pipeline",
-        "credentials device-lists device-test export inventory literal-secrets next-credentials running-history",
+        "credentials device-lists device-test export inventory literal-secrets missing-key next-credentials planted-secrets running-history",
       ),
-      ...tests("pipeline", "equal-devices fingerprints planning-windows"),
+      ...tests("pipeline", "equal-devices fingerprints periodic-checks planning-windows"),
       ...tests("peers", "vault"),
       ...tests("integration/activities", "contact-device rotate-key running-versions unchanged-devices"),
       ...tests("integration/api", "api-devices"),
@@ -374,9 +398,8 @@ export const AREAS: readonly Area[] = [
       ...tests("integration/identity", "*"),
       ...tests("integration/api", "api-internal api-temporal-client"),
       ...tests("integration/pipeline", "pipeline-outside-clients"),
-      ...tests("pipeline", "mcp notifications"),
+      ...tests("pipeline", "mcp notifications other-clients"),
       ...tests("peers", "generated-clients"),
-      ...tests("compat", "released-clis"),
     ],
     story: tests("integration/identity", "users-and-sessions"),
   },
@@ -417,8 +440,8 @@ export const AREAS: readonly Area[] = [
   {
     name: "stored formats",
     sources: ["graph/{journal,schema,backup,start}/**", "plan/documents/**"],
-    tests: tests("compat", "!(released-clis) */upgrade"),
-    story: tests("compat", "plan-formats"),
+    tests: tests("compat", "* */upgrade"),
+    story: tests("compat", "format-version"),
   },
   {
     name: "manual",

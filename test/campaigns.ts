@@ -1,23 +1,67 @@
-/** The long runs. One is due when a file of its areas has changed since its commit in green-runs.json. */
+/** The long runs. One is due when the code that it judges has changed since its commit in green-runs.json. */
 import type { Campaign } from "./support/selection/due.ts";
 
+const JOURNAL = ["graph/{journal,disk,documents,history,start}/**", "graph/{store,writes}.ts"];
+const TRANSACTION = [
+  "{server/delivery,graph}/transactions/**",
+  "{workflows/transaction,activities/device/write,graph/locks,plan/apply}/**",
+  "contract/transaction-record.ts",
+];
+const WRITERS = ["providers/*/write/**", "providers/*/*-writer.ts", "providers/write.ts"];
+
 export const CAMPAIGNS: readonly Campaign[] = [
-  { name: "faults", command: "npm run test:faults", areas: ["transactions", "standby"], paths: ["test/faults/**"] },
+  {
+    name: "faults",
+    command: "npm run test:faults",
+    judges: [...TRANSACTION, ...WRITERS, "workflows/{rollout,fleet}/**", "worker/standby/**", "test/faults/**"],
+    packages: ["@temporalio/worker"],
+  },
   {
     name: "crash",
     command: "npm run test:crash",
-    areas: ["transactions", "store"],
-    paths: ["test/crash/**", "test/support/{pipeline-crash*,graph-*}.ts"],
+    judges: [
+      ...JOURNAL,
+      ...TRANSACTION,
+      ...WRITERS,
+      "graph/{database,apply}/**",
+      "test/crash/**",
+      "test/support/{pipeline-crash*,graph-*}.ts",
+    ],
+    packages: ["lbug"],
   },
   {
     name: "frr",
     command: "npm run test:frr",
-    areas: ["frr", "procedures", "state checks"],
-    paths: ["test/peers/frr-*", "test/support/cli/{proof/**,frr-*,lab.ts,vtysh-*,uml-*}"],
+    judges: [
+      "{profiles,resources/families}/frr/**",
+      "{codec,plan,providers}/cli/**",
+      "plan/{filters,state}/**",
+      "test/peers/frr-*",
+    ],
   },
-  { name: "postgres", command: "npm run test:postgres", areas: ["store"], paths: ["test/support/postgres/**"] },
-  { name: "formats", command: "npm test -- test/compat --long", areas: ["stored formats"], paths: ["test/compat/**"] },
-  { name: "yang", command: "npm run test:yang", areas: ["yang"], paths: [] },
-  { name: "fuzz", command: "npm run fuzz", areas: ["yang", "planner"], paths: ["test/fuzz/**", "services/cost/**"] },
-  { name: "all", command: ".ci/run --all", areas: [], paths: ["**", "!**/*.md", "!test/green-runs.json"] },
+  {
+    name: "postgres",
+    command: "npm run test:postgres",
+    judges: [...JOURNAL, "graph/{backend,follow,losses}/**", "test/support/postgres/**"],
+    packages: ["pg"],
+  },
+  {
+    name: "formats",
+    command: "npm test -- test/compat --long",
+    judges: ["graph/{journal,schema,backup,start}/**", "test/compat/**"],
+    packages: ["lbug"],
+  },
+  { name: "yang", command: "npm run test:yang", judges: ["model/yang/**", "test/yang/**"] },
+  {
+    name: "fuzz",
+    command: "npm run fuzz",
+    judges: ["{codec/json,codec/xml,model/yang,model/patterns,services/cost}/**", "test/fuzz/**"],
+    packages: ["saxes", "@marcbachmann/cel-js", "ajv"],
+  },
+  {
+    name: "all",
+    command: ".ci/run --all",
+    judges: ["**", "!**/*.md", "!test/green-runs.json"],
+    isForRelease: true,
+  },
 ];

@@ -1,6 +1,6 @@
 /** The tests that may be skipped, and why. Any other skip fails the run. The first entry that matches gives the reason. */
 import { existsSync } from "node:fs";
-import { hasAmx, hasWholeHistory } from "./support/machine.ts";
+import { hasAmx } from "./support/machine.ts";
 import type { ListedSkip } from "./support/listed-skips.ts";
 
 const isUnset = (variable: string): boolean => (process.env[variable] ?? "") === "";
@@ -36,6 +36,12 @@ export const SKIPS: readonly ListedSkip[] = [
     reason: "the test needs Linux",
     files: ["test/integration/{graph/graph-folders,runtime/free-ports,runtime/full-log}.test.ts"],
     holds: process.platform !== "linux",
+  },
+  {
+    kind: "not available here",
+    reason: "only root can act as a second Unix account",
+    files: ["test/integration/identity/second-account.test.ts"],
+    holds: process.getuid?.() !== 0,
   },
   {
     kind: "long run only",
@@ -98,12 +104,6 @@ export const SKIPS: readonly ListedSkip[] = [
     files: ["test/peers/frr-{access,routed-evpn}.test.ts"],
     tests: /a session in a VRF|hosts in two subnets/u,
     holds: hasAmx,
-  },
-  {
-    kind: "not available here",
-    reason: "needs the Git history of earlier releases",
-    files: ["test/compat/{downgrade,plan-formats,released-clis}.test.ts"],
-    holds: !hasWholeHistory(),
   },
   {
     kind: "not available here",

@@ -1,10 +1,10 @@
-/** The share of a state check in the CPU time of a change, on a real FRR router. Needs root. */
+/** What a state check adds to a change, on a real FRR router. Needs root. */
 import { setTimeout } from "node:timers/promises";
 import { FrrRouter } from "../../client/demo/frr-router.ts";
 import { eventually } from "../../test/support/eventually.ts";
-import { type Figure, type Sample, comparedFigure } from "../figure.ts";
+import { type Figure, type Sample, boundedFigure, comparedFigure, median } from "../figure.ts";
 import { inTurn } from "../measure.ts";
-import { STATE_CHECK, changeDescription, withRouter } from "./frr-lab.ts";
+import { STATE_CHECK, changeDescription, changeLines, withRouter } from "./frr-lab.ts";
 import type { FleetLab } from "./lab.ts";
 
 const PREFIXES = 5_000;
@@ -13,11 +13,30 @@ const SETTLE_MS = 20_000;
 /** One cycle of Temporal's long polls. */
 const IDLE_MS = 60_000;
 
-export async function checkedChangeFigures(runs: number): Promise<readonly Figure[]> {
+export function checkedChangeFigures(runs: number): Promise<readonly Figure[]> {
+  return withEdge((lab) => figuresOf(lab, runs));
+}
+
+/** From the request to the end of the change, with default options and FRR's default timers. */
+export function policyEditFigures(runs: number): Promise<readonly Figure[]> {
+  return withEdge(async (lab) => {
+    const seconds: number[] = [];
+    while (seconds.length < runs) {
+      const policy = `route-map OUT permit 10\n set metric ${10 + seconds.length}\n`;
+      const { wall, report } = await changeLines(lab, policy, []);
+      if (report?.compared.includes("bgp-sent") !== true) throw new Error("the edit was not checked");
+      seconds.push(wall);
+    }
+    const name = `a checked edit of the outbound policy of ${PREFIXES} prefixes, elapsed`;
+    return [boundedFigure({ name, unit: "s", ours: median(seconds), atMost: 20 })];
+  });
+}
+
+async function withEdge(use: (lab: FleetLab) => Promise<readonly Figure[]>): Promise<readonly Figure[]> {
   const routers = [await FrrRouter.start("edge"), await FrrRouter.start("isp")] as const;
   try {
     await advertise(...routers);
-    return await withRouter(routers[0], (lab) => figuresOf(lab, runs));
+    return await withRouter(routers[0], use);
   } finally {
     await Promise.all(routers.map((router) => router.stop()));
   }
@@ -49,7 +68,9 @@ async function advertise(edge: FrrRouter, isp: FrrRouter): Promise<void> {
     `configure\ninterface to-${port}\nip address 192.0.2.${own}/30\nexit\nrouter bgp ${64500 + own}\n` +
     `no bgp ebgp-requires-policy\nno bgp network import-check\nneighbor 192.0.2.${other} remote-as external\n`;
   const networks = Array.from({ length: PREFIXES }, (_, at) => `network 10.${at >> 8}.${at & 255}.0/24`);
-  await edge.vtysh(peering("isp", 1, 2));
+  const policy =
+    "address-family ipv4 unicast\nneighbor 192.0.2.2 route-map OUT out\nend\nconfigure\nroute-map OUT permit 10";
+  await edge.vtysh(peering("isp", 1, 2) + policy);
   await isp.vtysh(`${peering("edge", 2, 1)}address-family ipv4 unicast\n${networks.join("\n")}`);
   const hasAll = async () => (await edge.vtysh("show ip route summary")).includes(` ${PREFIXES} `) || undefined;
   await eventually("the routes", hasAll, { pauseMs: 500 });

@@ -47,7 +47,7 @@ async function costOfChange(lab: FleetLab): Promise<Sample> {
 }
 
 /** Installs and builds the commit, and gives its `bin/tenure`. Without a commit there are no figures. */
-function withBuildOf(
+export function withBuildOf(
   commit: string | undefined,
   use: (program: string) => Promise<readonly Figure[]>,
 ): Promise<readonly Figure[]> {

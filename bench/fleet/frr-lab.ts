@@ -32,10 +32,14 @@ export function withRouter<T>(
 }
 
 /** Plans and applies a new description of the port `to-isp`. */
-export async function changeDescription(lab: FleetLab, flags: readonly string[]): Promise<Change> {
-  const file = join(lab.folder, "change.cfg");
+export function changeDescription(lab: FleetLab, flags: readonly string[]): Promise<Change> {
   lab.mtu += 1;
-  await writeFile(file, `interface to-isp\n description circuit ${lab.mtu}\n`);
+  return changeLines(lab, `interface to-isp\n description circuit ${lab.mtu}\n`, flags);
+}
+
+export async function changeLines(lab: FleetLab, lines: string, flags: readonly string[]): Promise<Change> {
+  const file = join(lab.folder, "change.cfg");
+  await writeFile(file, lines);
   let id = "";
   const sample = await lab.timed("change", async () => {
     const opened = await lab.tenure("load", "edge", file, ...flags);

@@ -50,7 +50,7 @@ export class FleetLab {
   }
 
   prune(): Promise<Sample> {
-    return this.timed("prune", () => this.tenure("history", "prune", "--before", new Date().toISOString()));
+    return this.timed("prune", () => this.tenure("history", "prune", "--before", new Date().toISOString(), "--yes"));
   }
 
   worker(): ProcessUsage {
@@ -184,7 +184,15 @@ async function addDevices(lab: FleetLab, { provider = "netconf" }: FleetShape): 
   });
   await writeFile(file, `name,address,provider\n${rows.join("")}`);
   const options = provider === "netconf" ? ["--accept-new-host-key"] : await tlsDeviceOptions(lab);
-  await lab.tenure("inventory", "load", file, "--credentials", "env:BENCH", ...options);
+  await lab.tenure(
+    "inventory",
+    "load",
+    file,
+    "--credentials",
+    "env:BENCH",
+    ...options,
+    ...(provider === "gnmi" ? ["--no-save"] : []),
+  );
 }
 
 /** The devices share one certificate, and gNMI serves no modules. */

@@ -23,7 +23,7 @@ export function largePlanFigures({ leafs }: BenchOptions): Promise<readonly Figu
     for (const { simulator } of lab.devices) simulator.edit(inInterfaces(entries.join("")));
     await longestBlock(lab);
     let opened = "";
-    const planned = await lab.timed("plan", async () => (opened = await lab.tenure("plan", "create")));
+    const planned = await lab.timed("plan", async () => (opened = await lab.tenure("plan", "create", "--all")));
     const planBlock = await longestBlock(lab);
     const { plan, digest } = JSON.parse(opened) as { readonly plan: string; readonly digest: string };
     const applied = await lab.timed("apply", () => lab.tenure("plan", "approve", plan, "--digest", digest));

@@ -60,7 +60,7 @@ async function imports(): Promise<void> {
         });
         const { observation } = await documents.keep(device, known, read);
         const request = { submission, device: record.id, observation, actor, mode: "record", empty: "refuse" } as const;
-        const { kind } = await observationSteps(context).importObservation(request);
+        const { kind } = await observationSteps(context).importObservation({ ...request, desired: "overwrite" });
         if (kind !== expected) throw new Error(`${submission} of ${record.name}: ${kind}`);
       }
     });

@@ -5,7 +5,7 @@ import { inTurn } from "../measure.ts";
 import type { FleetShape } from "./devices.ts";
 import { type FleetLab, withFleet } from "./lab.ts";
 
-const REPORT = ["--report-state", "--check-delay", "0s"];
+const REPORT = ["--no-check", "--report-state", "--check-delay", "0s"];
 
 export function stateReportFigures(shape: FleetShape, runs: number): Promise<readonly Figure[]> {
   return withFleet({ ...shape, model: "openconfig" }, async (lab) => {
@@ -15,7 +15,7 @@ export function stateReportFigures(shape: FleetShape, runs: number): Promise<rea
       if (flags === REPORT) await requireReports(lab, plan);
       return { wall: wall - planning.wall, cpu: cpu - planning.cpu };
     };
-    const pair = await inTurn({ ours: () => applying(REPORT), peer: () => applying([]) }, { runs });
+    const pair = await inTurn({ ours: () => applying(REPORT), peer: () => applying(["--no-check"]) }, { runs });
     const name = `an apply on ${shape.devices} devices of ${shape.leafs} leafs with a state report, against one without`;
     return [comparedFigure({ name, ...pair, atMost: 1.25 })];
   });

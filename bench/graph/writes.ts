@@ -20,11 +20,11 @@ export async function addDevice(store: GraphStore, device: number): Promise<void
   await store.putDevice({ device: deviceRecord(device), actor: "bench", key: `add ${String(device)}` });
 }
 
-/** All of them as one revision, each with the same items. */
+/** All of them as one revision, with the same items or with those for its number. */
 export async function importDevices(
   store: GraphStore,
   numbers: readonly number[],
-  items: readonly Item[],
+  items: readonly Item[] | ((number: number) => readonly Item[]),
   model: { readonly schema: Schema; readonly moduleSet: string } = { schema, moduleSet: MODULE_SET },
 ): Promise<void> {
   const records = numbers.map(deviceRecord);
@@ -39,7 +39,12 @@ export async function importDevices(
   const body = observeChange(
     { ...state, devices },
     new Map(ids.map((id) => [id, model.schema])),
-    ids.map((device) => ({ device, items, observation: OBSERVATION, moduleSet: model.moduleSet })),
+    numbers.map((number) => ({
+      device: deviceRecord(number).id,
+      items: typeof items === "function" ? items(number) : items,
+      observation: OBSERVATION,
+      moduleSet: model.moduleSet,
+    })),
     { setBy: { kind: "import" } },
   );
   await commit(store, body, `import ${String(numbers)} after ${String(state.revision)}`);

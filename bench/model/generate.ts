@@ -186,7 +186,7 @@ function writeFilter(sink: Sink, index: number, segments: number): void {
       sink.leaf("highest-port", count(2048 + (index % 1000)));
     }
     sink.leaf("forwarding-action", text(nth % 2 === 0 ? "permit" : "deny"));
-    if (nth === 0) sink.leaf("token", text("c2VjcmV0IHRva2Vu"));
+    if (nth === 0) sink.leaf("cookie", text("c2VjcmV0IHRva2Vu"));
   });
 }
 

@@ -26,7 +26,7 @@ const TUNNEL_ADDRESS = (ip: string) => `<address><ip>${ip}</ip><prefix-length>31
 const FIRST_RULE = rule(
   10,
   "198.0.0.0/32",
-  "<payload-protocol>tcp</payload-protocol><lowest-port>1024</lowest-port><highest-port>2048</highest-port><forwarding-action>permit</forwarding-action><token>c2VjcmV0IHRva2Vu</token>",
+  "<payload-protocol>tcp</payload-protocol><lowest-port>1024</lowest-port><highest-port>2048</highest-port><forwarding-action>permit</forwarding-action><cookie>c2VjcmV0IHRva2Vu</cookie>",
 );
 const SECOND_RULE = rule(
   20,

@@ -3,7 +3,17 @@
 //
 // Needs no npm package itself: it runs before there are any.
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  accessSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { withFolderLock } from "./folder-lock.mjs";
@@ -14,8 +24,6 @@ import { run } from "./run.mjs";
 /** The root of the clone. */
 export const root = fileURLToPath(new URL("../..", import.meta.url)).replace(/\/$/, "");
 
-const venv = join(root, ".venv");
-const cache = join(root, ".cache");
 /** graph/database/load-ladybug.ts loads the binary from this package. */
 const ladybugPackage = `@ladybugdb/core-${process.platform}-${process.arch}`;
 
@@ -32,6 +40,9 @@ const pythonPackages = {
   ncdiff: ["yang.ncdiff==26.9", "six==1.17.0"],
 };
 
+/** Parts that need the sources or the lock files, which an installed package lacks. */
+const CLONE_PARTS = ["packages", "build", "docs"];
+
 /** Ends a command with a message for the person who runs it, without a stack. */
 export class SetupError extends Error {}
 
@@ -39,11 +50,13 @@ export class SetupError extends Error {}
  * Prepares the clone. `parts`: "packages" (npm), "build" (needs packages), "temporal" (a server program), "tests" (what
  * the tests need besides), "yang" and "ncdiff" (what compilers and compares are measured against), "site" (what the
  * programs of the tendcf contract import), "docs" (the npm packages of scripts/docs). Progress goes to stderr. Throws a
- * SetupError that says what is missing and a way round it.
+ * SetupError that says what is missing and a way round it. `folder` holds the lock and the Python packages.
  */
-export async function setUp(parts) {
+export async function setUp(parts, folder = root) {
   requireNode();
-  mkdirSync(cache, { recursive: true });
+  requireParts(parts);
+  const cache = join(folder, ".cache");
+  makeWritableFolder(cache);
   await withFolderLock(
     join(cache, "setup.lock"),
     async () => {
@@ -52,7 +65,7 @@ export async function setUp(parts) {
       if (parts.includes("temporal")) await installTemporal("TEMPORAL_CLI");
       if (parts.includes("tests")) await installTemporal("TEST_SERVER");
       if (parts.includes("docs")) await installDocsPackages();
-      await installPythonPackages(parts);
+      await installPythonPackages(parts, join(folder, ".venv"));
     },
     { onWait: (pid) => say(`another setup is running (process ${pid ?? "unknown"}); waiting for it`) },
   );
@@ -85,6 +98,26 @@ async function step(text, work) {
 function requireNode() {
   if (Number.parseInt(process.versions.node, 10) >= 26) return;
   throw new SetupError(`Tenure needs Node 26 or newer; this is ${process.versions.node} (${process.execPath}).`);
+}
+
+/** @param {readonly string[]} parts */
+function requireParts(parts) {
+  const isClone = existsSync(join(root, "tsconfig.json"));
+  const known = [...(isClone ? CLONE_PARTS : []), "temporal", ...Object.keys(pythonPackages)];
+  const part = parts.find((name) => !known.includes(name));
+  if (part === undefined) return;
+  const problem = CLONE_PARTS.includes(part) ? `The part "${part}" needs a clone of Tenure` : `Unknown part "${part}"`;
+  throw new SetupError(`${problem}. Choose from: ${known.join(", ")}.`);
+}
+
+/** @param {string} folder */
+function makeWritableFolder(folder) {
+  try {
+    mkdirSync(folder, { recursive: true });
+    accessSync(folder, constants.W_OK);
+  } catch (error) {
+    throw new SetupError(`Cannot write to ${folder} (${error.code}). Make it writable, then run this again.`);
+  }
 }
 
 async function installPackages() {
@@ -181,15 +214,15 @@ function fingerprintSources() {
   return hash.digest("hex");
 }
 
-async function installPythonPackages(parts) {
+async function installPythonPackages(parts, venv) {
   const packages = parts.flatMap((part) => pythonPackages[part] ?? []);
   const stamp = join(venv, ".installed-packages");
   const installed = existsSync(stamp) ? readFileSync(stamp, "utf8").split("\n") : [];
   const missing = packages.filter((name) => !installed.includes(name));
   if (missing.length === 0) return;
   if (existsSync(join(venv, "bin", "python")))
-    await requirePython(join(venv, "bin", "python"), "Delete .venv, then run this again.");
-  else await createVenv(process.env.PYTHON || "python3");
+    await requirePython(join(venv, "bin", "python"), `Delete ${venv}, then run this again.`);
+  else await createVenv(process.env.PYTHON || "python3", venv);
   await step(`installing ${missing.join(", ")} into .venv (pip)`, async () => {
     const args = ["-m", "pip", "install", "--quiet", "--disable-pip-version-check", ...missing];
     const { code, text } = await run(join(venv, "bin", "python"), args, { output: "keep", cwd: root });
@@ -207,7 +240,7 @@ async function requirePython(program, advice) {
     throw new SetupError(`Python ${NEEDED_PYTHON} or newer is needed, but ${problem}\n- ${advice}`);
 }
 
-async function createVenv(python) {
+async function createVenv(python, venv) {
   await requirePython(python, "Install it with pyenv, uv or from python.org, and set PYTHON to its path.");
   await step(`creating a Python virtual environment (${python} -m venv .venv)`, async () => {
     const { code, text } = await run(python, ["-m", "venv", venv], { output: "keep", cwd: root });

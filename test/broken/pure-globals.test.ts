@@ -1,5 +1,7 @@
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import ts from "typescript";
+import { createFileSystemLayer } from "typescript/fs";
+import { API } from "typescript/sync";
 import { beforeAll, describe, expect, test } from "vitest";
 
 /**
@@ -19,12 +21,16 @@ const refused = {
   buffer: 'export const probe = Buffer.from("");\n',
   fetch: 'export const probe = fetch("");\n',
   url: 'export const probe = new URL("http://localhost");\n',
+  temporal: "export const probe = Temporal.Now.instant();\n",
+  "not-in-node": "export const probe = Math.sumPrecise([1]);\n",
   enum: "export enum Probe { One }\n",
   "parameter-property": "export class Probe { constructor(readonly one: number) {} }\n",
 };
 const accepted = {
   text: 'export const probe = new TextDecoder().decode(new TextEncoder().encode("x"));\n',
   language: "export const probe = new Map([[1n, [1, 2].map(String)]]);\n",
+  recent:
+    "export const probe = new Map<string, Uint8Array>().getOrInsertComputed('a', Uint8Array.fromHex).toBase64();\n",
 };
 
 const projects = [
@@ -40,39 +46,24 @@ const messages = new Map<string, readonly string[]>();
 const probePath = (folder: string, name: string) => join(root, folder, `probe-${name}.ts`);
 
 beforeAll(() => {
+  using compiler = new API({ cwd: root });
   for (const { config, folders } of projects) {
-    const parsed = ts.getParsedCommandLineOfConfigFile(join(root, config), undefined, {
-      ...ts.sys,
-      onUnRecoverableConfigFileDiagnostic: (diagnostic) => {
-        throw new Error(ts.flattenDiagnosticMessageText(diagnostic.messageText, "\n"));
-      },
-    });
-    if (parsed === undefined) throw new Error(`${config} cannot be read`);
-    const probes = new Map<string, string>();
-    for (const folder of folders) {
-      for (const [name, text] of Object.entries({ ...refused, ...accepted })) probes.set(probePath(folder, name), text);
-    }
-    const options = { ...parsed.options, noEmit: true, incremental: false, composite: false };
-    const host = ts.createCompilerHost(options);
-    const disk = { ...host };
-    host.fileExists = (file) => probes.has(file) || disk.fileExists(file);
-    host.readFile = (file) => probes.get(file) ?? disk.readFile(file);
-    host.getSourceFile = (file, languageVersion, ...rest) => {
-      const text = probes.get(file);
-      return text === undefined
-        ? disk.getSourceFile(file, languageVersion, ...rest)
-        : ts.createSourceFile(file, text, languageVersion);
-    };
+    const probes = folders.flatMap((folder) =>
+      Object.entries({ ...refused, ...accepted }).map(([name, text]) => [probePath(folder, name), text] as const),
+    );
     // With the real files beside the probes, so that a type package which one of them drags in would show.
-    const program = ts.createProgram([...parsed.fileNames, ...probes.keys()], options, host);
-    for (const path of probes.keys()) {
-      const file = program.getSourceFile(path);
-      if (file === undefined) throw new Error(`${path} is not part of the program`);
+    const { fileNames, options } = compiler.parseConfigFile(join(root, config));
+    const rootFiles = [...fileNames, ...probes.map(([path]) => path)];
+    const compilerOptions = { ...options, noEmit: true, incremental: false, composite: false };
+    const [program] = compiler.createSnapshot({
+      fileSystem: createFileSystemLayer(probes),
+      createPrograms: [{ rootFiles, compilerOptions }],
+    }).operation.createdPrograms;
+    for (const [path] of probes) {
+      const diagnostics = [...program.getSyntacticDiagnostics(path), ...program.getSemanticDiagnostics(path)];
       messages.set(
         path,
-        [...program.getSyntacticDiagnostics(file), ...program.getSemanticDiagnostics(file)].map((diagnostic) =>
-          ts.flattenDiagnosticMessageText(diagnostic.messageText, "\n"),
-        ),
+        diagnostics.map(({ text }) => text),
       );
     }
   }
@@ -90,7 +81,7 @@ describe.each(projects.flatMap(({ folders }) => folders))("%s", (folder) => {
 
 test("the pure projects hold exactly the pure folders", () => {
   for (const { config, folders } of projects) {
-    const { include } = (ts.readConfigFile(join(root, config), (path) => ts.sys.readFile(path)).config ?? {}) as {
+    const { include } = JSON.parse(readFileSync(join(root, config), "utf8")) as {
       include: readonly string[];
     };
     expect(include).toEqual(["pure-globals.d.ts", ...folders.map((folder) => `${folder}/**/*.ts`)]);

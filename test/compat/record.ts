@@ -15,7 +15,7 @@ import {
 } from "./fixture.ts";
 import { Installation } from "./installation.ts";
 import { BEFORE_UPGRADE, OFFLINE, ONLINE, STORED, type StepResult } from "./steps.ts";
-import { commandLines, fieldsOf, routeLines } from "./surface.ts";
+import { documentFields } from "./document-fields.ts";
 import { runUpgrade, runWithServer } from "./upgrade.ts";
 
 const SECRET = `<system xmlns="urn:tenure:demo:system"><management><shared-secret>example-only</shared-secret></management></system>`;
@@ -182,11 +182,11 @@ function withoutRunTimes(key: string, value: unknown): unknown {
   return ["lastRun", "nextRun", "readAt"].includes(key) ? undefined : value;
 }
 
-async function recordInterface(tenure: Installation, release: string): Promise<void> {
+async function recordReplies(tenure: Installation, release: string): Promise<void> {
   const write = (file: string, lines: readonly string[]): void =>
     writeFileSync(join(RELEASES, release, file), `${lines.join("\n")}\n`);
   const asFields = ({ step, code, value }: StepResult): string =>
-    JSON.stringify({ step, code, fields: fieldsOf(value) });
+    JSON.stringify({ step, code, fields: documentFields({ step, value }) });
   const results = await runUpgrade(tenure.checkout, release, { stored: STORED, online: ONLINE, offline: OFFLINE });
   write(
     "stored.jsonl",
@@ -197,8 +197,6 @@ async function recordInterface(tenure: Installation, release: string): Promise<v
     "running.jsonl",
     results.running.map((xml) => JSON.stringify(xml)),
   );
-  write("commands.txt", await commandLines(tenure));
-  write("routes.txt", await routeLines(tenure));
 }
 
 const [checkout, release] = process.argv.slice(2);
@@ -208,7 +206,7 @@ const tenure = new Installation(resolve(checkout), join(folder, "data"));
 process.chdir(folder);
 try {
   await recordFiles(tenure, release);
-  await recordInterface(tenure, release);
+  await recordReplies(tenure, release);
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

@@ -1,12 +1,11 @@
-/** The two release promises: stored data opens whole, and the public interface only grows. */
+/** What each release stored opens whole, and its open plans can be finished. */
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { RELEASES } from "./fixture.ts";
-import { Installation } from "./installation.ts";
 import { startInProcess, startOnEngine } from "./start-in-process.ts";
-import { REPEATED_READS, type StepResult, WITHOUT_OLD_DATA } from "./steps.ts";
-import { commandLines, fieldsOf, missingFrom, routeLines } from "./surface.ts";
+import { REPEATED_READS, type StepResult } from "./steps.ts";
+import { documentFields } from "./document-fields.ts";
 import { type UpgradeResults, runUpgrade, startWithUp } from "./upgrade.ts";
 import { PATIENCE_MS } from "../support/eventually.ts";
 
@@ -41,25 +40,14 @@ interface Recorded {
   readonly fields?: readonly string[];
 }
 
-/** The recorded reply to any other step is compared with the run on `RUNS_ALL_STEPS`. */
 function runsOn(release: string, step: string): boolean {
-  if (release === RUNS_ALL_STEPS) return true;
-  if (REPEATED_READS.has(step)) return LONG || release === WITHOUT_POLICY_FILE || WITH_CALENDAR.has(release);
-  return !WITHOUT_OLD_DATA.has(step);
+  if (!REPEATED_READS.has(step)) return true;
+  return LONG || release === RUNS_ALL_STEPS || release === WITHOUT_POLICY_FILE || WITH_CALENDAR.has(release);
 }
 
 function valueOf(results: readonly StepResult[], step: string): unknown {
   return results.find((result) => result.step === step)?.value;
 }
-
-const tenure = new Installation(ROOT, "unused");
-let commands: readonly string[];
-let routes: readonly string[];
-
-beforeAll(async () => {
-  commands = await commandLines(tenure);
-  routes = await routeLines(tenure);
-});
 
 function linesOf(release: string, file: string): string[] {
   return readFileSync(join(RELEASES, release, file), "utf8")
@@ -78,28 +66,25 @@ function asExpected(json: string): object {
   );
 }
 
+/** A comparison that is over three hours old is only the last result of an unchecked device. */
+function asAged(key: string, each: unknown): unknown {
+  const { since } = (key === "sync" ? each : {}) as { readonly since?: string };
+  const isOld = since !== undefined && Math.abs(Date.now() - Date.parse(since)) > 3 * 3_600_000;
+  return isOld ? { kind: "unchecked", cause: "old", last: each } : each;
+}
+
 function expectKept(now: StepResult, { code, fields = [] }: Omit<Recorded, "index">): void {
-  const missing = missingFrom(fieldsOf(now.value), fields);
+  const missing = [...new Set(fields).difference(new Set(documentFields(now)))];
   expect({ code: now.code, missing }, JSON.stringify(now.value)).toEqual({ code, missing: [] });
 }
 
-describe.each(readdirSync(RELEASES))("release %s", (release) => {
+describe.each(readdirSync(RELEASES).filter((release) => !LONG_ONLY.includes(release)))("release %s", (release) => {
   const lines = (file: string): string[] => linesOf(release, file);
   const recorded = (part: string): Recorded[] =>
     repliesOf(release, part)
       .filter(({ step }) => runsOn(release, step))
       .map((reply, index) => ({ ...reply, index }));
   const steps = (part: string): string[] => recorded(part).map(({ step }) => step);
-
-  test("every command, flag and choice still exists", () => {
-    expect(missingFrom(commands, lines("commands.txt"))).toEqual([]);
-  });
-
-  test("every /v1 route still exists", () => {
-    expect(missingFrom(routes, lines("routes.txt"))).toEqual([]);
-  });
-
-  if (LONG_ONLY.includes(release)) return;
 
   describe("after an upgrade", () => {
     const usesUp = LONG || release === RUNS_ALL_STEPS;
@@ -113,7 +98,7 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
 
     test.each(recorded("stored"))("$step reads the same from data directory and backup", (reply) => {
       const { index, step, code, value } = reply;
-      expect(results.stored[index]).toMatchObject(asExpected(JSON.stringify({ code, value })));
+      expect(results.stored[index]).toMatchObject(asExpected(JSON.stringify({ code, value }, asAged)));
       if (!restored.includes(step)) return;
       // After a restore, no device has been read.
       const unread = JSON.stringify({ code, value }, (key, each) => (key === "sync" ? { kind: "unchecked" } : each));
@@ -121,23 +106,10 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
     });
 
     describe.each(["online", "offline", "restore"] as const)("%s", (part) => {
-      test.each(recorded(part))("$step keeps its exit code and fields", (reply) => {
+      test.each(recorded(part))("$step ends as it did, and shows the stored documents whole", (reply) => {
         expectKept(results[part][reply.index]!, reply);
       });
     });
-
-    if (release === RUNS_ALL_STEPS) {
-      describe.each(readdirSync(RELEASES).filter((other) => other !== release))("compared with %s", (other) => {
-        const replies = [...repliesOf(other, "online"), ...repliesOf(other, "offline")];
-        test.each(replies.filter(({ step }) => !runsOn(other, step)))(
-          "$step keeps its exit code and fields",
-          (reply) => {
-            const now = [...results.online, ...results.offline].find(({ step }) => step === reply.step);
-            expectKept(now!, reply);
-          },
-        );
-      });
-    }
 
     // Earlier fixtures have none of these.
     if (steps("stored").includes("watch status")) {

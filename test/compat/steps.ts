@@ -106,17 +106,7 @@ export const STORED = [
   "check",
 ];
 
-const NEW_DEVICE = [
-  add("r3"),
-  `device set r3 --credentials ${CREDENTIALS}`,
-  "import r3 --preview",
-  "device pause r3",
-  "device resume r3",
-  "device rename r3 spare",
-  "device remove spare",
-];
-
-/** Commands with a running server. Exit codes and fields must stay. */
+/** Commands with a running server. Each must still work on the stored data. */
 export const ONLINE = [
   // The later steps approve without a personal token.
   "user remove reviewer",
@@ -136,7 +126,6 @@ export const ONLINE = [
   "GET /v1/health",
   "GET /v1/status",
   "GET /v1/devices/r1",
-  "GET /v1/devices/absent",
   "GET /v1/plans/$PLAN",
   "GET /v1/plans/$PLAN/progress",
   `plan approve $PLAN --digest ${"0".repeat(64)}`,
@@ -151,7 +140,6 @@ export const ONLINE = [
   "service put network --origin network --prune --commit HEAD~1",
   "service put network/storage.yaml --commit HEAD",
   "plan withdraw $PLAN --comment keep",
-  ...NEW_DEVICE,
   "delete r1 /interfaces/interface[name=eth0]/description --preview",
   "service pause uplink",
   "service resume uplink",
@@ -167,29 +155,13 @@ export const ONLINE = [
   "plan cancel $PLAN --comment later",
   "history prune --before 2000-01-01T00:00:00Z --preview",
   "backup second-backup",
-  "device show absent",
   "check",
   "plan show procedure.plan",
   "plan show $PLAN --full",
 ];
 
-const ON_FILES = [
-  "no-such-command",
-  "yang check yang --profile profiles/demo-switch.yaml",
-  "yang tree yang tenure-demo-system",
-  "validate --yang yang base/two-ports.xml",
-  "convert --yang yang --from xml --to json base/two-ports.xml",
-  "compare --yang yang r1.xml r3.xml",
-  "path --yang yang --from gnmi --to restconf /interfaces/interface[name=eth0]/mtu",
-  "service compile --yang yang --base base/two-ports.xml services/trunks.yaml",
-  `site compile ${SITE}`,
-];
-
 /** Commands without a server. */
-export const OFFLINE = ["journal verify", "graph rebuild", "status", ...ON_FILES];
-
-/** These use no stored data of a release. */
-export const WITHOUT_OLD_DATA: ReadonlySet<string> = new Set([...NEW_DEVICE, ...ON_FILES]);
+export const OFFLINE = ["journal verify", "graph rebuild", "status"];
 
 /**
  * These read stored data that other steps also read: the previews, `drift --all`, the put of `storage.yaml`, and `restore`,

@@ -81,7 +81,12 @@ async function killDuringImport(world: CrashWorld, point: KillPoint): Promise<Po
   let started: StartedRun | undefined;
   const struck = await killDuring(world, point, {
     start: async () => {
-      started = await world.api.post<StartedRun>("/imports", { devices: ["r1"], mode: "record", empty: "refuse" });
+      started = await world.api.post<StartedRun>("/imports", {
+        devices: ["r1"],
+        mode: "record",
+        empty: "refuse",
+        desired: "overwrite",
+      });
     },
     ended: async () => started !== undefined && (await world.runEnded(started.run)),
   });

@@ -59,7 +59,7 @@ async function trial(kind, fault) {
   site.atEnd(() => shell.stop());
   const login = { username: LOGIN.name, password: LOGIN.password };
   await cli.add(name, shell.port, login, "--provider cli --provider-option writeUntested=true --timeout commit=3");
-  const plan = await cli.plan(`load ${name} @ --replace /`, after);
+  const plan = await cli.plan(`load ${name} @ --replace / --no-check`, after);
   shell.fault = (line, run) => fault(line, run, shell.device);
   await site.approve(plan);
   const ended = await site.planWhen(

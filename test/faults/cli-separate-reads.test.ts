@@ -108,7 +108,7 @@ test("an import does not report lines as deleted that are only no longer read", 
   const shell = await added("skipped", OPTIONS, `${CONFIG}ntp server 192.0.2.9\n`);
   await cli.ok("device set skipped --provider-option skipReads=vlans,snmp-users");
   shell.fault = (_, run) => run().replace(/ntp server 192\.0\.2\.9\r?\n/u, "");
-  const text = await cli.ok("import skipped");
+  const [, text] = (await cli.ok("import skipped --overwrite-desired")).split("skipped: deleted nodes");
   expect(text).toMatch(/192\.0\.2\.9.*disappeared/u);
   expect(text).not.toMatch(/vlan|vtp|nms/u);
 });

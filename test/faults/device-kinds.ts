@@ -37,6 +37,7 @@ function gnmi(commitClass: CommitClass): DeviceKind {
       address: `127.0.0.1:${ports.gnmi}`,
       tls: { ca: tls.ca },
       modules: MODULES,
+      save: false,
       providerOptions,
     }),
   };

@@ -10,12 +10,19 @@ const NEVER = [
   // Each entry is put behind the one before it.
   "insert last",
   "insert before",
+  // A put now refuses such a literal.
+  "findings secret-literal",
+  // Needs an earlier read of unmanaged nodes; see test/pipeline/set-text.test.ts.
+  "effect changed",
   // Of a device, not of a plan.
   "datastore candidate",
   "datastore startup",
   "defaultsMode report-all",
   // Needs a service that was removed with --keep; see pipeline-adoption.test.ts.
   "reason released",
+  // Need a service from a user's put; see test/peers/resource-removal.test.ts.
+  "reason existed",
+  "reason replaced",
   // Need a put with repairs, or of several services; see test/pipeline/directory-puts.test.ts.
   "repair drift",
   "repair override",

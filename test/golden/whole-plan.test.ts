@@ -9,7 +9,7 @@
  */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { describe, it } from "vitest";
+import { beforeEach, describe, it, vi } from "vitest";
 import { dataFromJsonText } from "../../codec/json/data-from-json.ts";
 import { dataFromXmlText } from "../../codec/xml/data-from-xml-text.ts";
 import type { Lesson } from "../../plan/device/device-memory.ts";
@@ -38,6 +38,11 @@ interface Story {
 }
 
 describe("plan of", () => {
+  beforeEach(() => {
+    vi.stubEnv("LOGIN_PASSWORD", "example");
+    return () => vi.unstubAllEnvs();
+  });
+
   it.each(readdirSync(root).sort())("%s", async (name) => {
     const folder = new GoldenFolder(join(root, name));
     const [desired, observed] = [folder.input("01-input-desired.xml"), folder.input("02-input-observed.json")];

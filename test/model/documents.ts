@@ -33,6 +33,8 @@ export const POOL = {
   name: "vlans",
   range: { from: FIRST - 1, to: LAST + 2 },
   exclude: [FIRST - 1, `${LAST + 1}-${LAST + 2}`],
+  // The reference model gives the lowest value that no service holds, also if a device still has it.
+  allowExisting: true,
 };
 
 /** One rule for the YANG devices and one for the CLI device. */

@@ -4,7 +4,7 @@ import { EXAMPLES } from "./examples.ts";
 import { Product } from "./product.ts";
 import { commandOf, runSequence } from "./run-sequence.ts";
 
-/** The examples of `npm test`: one each for approval rules, pools, lists, the CLI, held changes and calendars. */
+/** The examples of every CI run: one each for approval rules, pools, lists, the CLI, held changes and calendars. */
 export const MAIN_EXAMPLES = [
   "a device that is down keeps its approval rule, also when the change is completed",
   "an open plan does not get a reserved value",

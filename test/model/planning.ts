@@ -47,6 +47,8 @@ export async function request(trial: Trial, step: Request & Planning): Promise<P
     ...(hasMode && { mode: "plan" }),
     ...(ask.kind !== "decommission" && { policy }),
     ...(check && { checks: checksFor(check) }),
+    // The model predicts the loss of a route only under a named check.
+    ...(writesCli(trial, ask) && { noCheck: true }),
   };
   const answer = await (old !== undefined
     ? product.submit(`/plans/${old.id}/refresh`, {})

@@ -134,7 +134,9 @@ export class Product {
     const token = join(this.#root, "netbox-token");
     writeFileSync(token, this.#netbox.readToken, { mode: 0o600 });
     const sources = [{ name: "netbox", url: this.#netbox.url, token: `file:${token}`, policy: "per-device" }];
-    writeFileSync(join(this.#folder, "config.yaml"), JSON.stringify({ approval: { policy: "policy.yaml" }, sources }));
+    // The model predicts every read of a device.
+    const config = { approval: { policy: "policy.yaml" }, sources, drift: { every: "off" } };
+    writeFileSync(join(this.#folder, "config.yaml"), JSON.stringify(config));
     writeFileSync(join(this.#folder, "policy.yaml"), JSON.stringify(POLICY));
     mkdirSync(join(this.#folder, "profiles"));
     writeFileSync(join(this.#folder, PROFILE_FILE), JSON.stringify(PROFILE));
@@ -209,7 +211,7 @@ export class Product {
 
   /** Drops all history that nothing needs. */
   async prune(): Promise<void> {
-    await this.run("/history/prune", { before: "2999-01-01T00:00:00Z", mode: "prune", key: randomUUID() });
+    await this.run("/history/prune", { before: "+30s", mode: "prune", recent: "delete", key: randomUUID() });
   }
 
   /** Makes this user the only member of the group `core`. */

@@ -164,7 +164,10 @@ function released(before: Desired, after: Desired, keeping?: string): Desired {
     const value = nodes[place];
     if (restoring.some((name) => before.services[name]!.output[place] === value) && !required.includes(value))
       nodes = taking(nodes, { [place]: required[0] ?? first ?? value });
-    if (leaving.length > 0 && staying.length === 0 && !isKept && (restoring.length === 0 || first === undefined))
+    const deleting = leaving.filter(
+      (name) => intent(name) !== undefined || !leavesDevice(name) || before.services[name]!.output[place] !== first,
+    );
+    if (deleting.length > 0 && staying.length === 0 && !isKept && (restoring.length === 0 || first === undefined))
       nodes = taking(nodes, {}, [place]);
     [kept, earlier] = [taking(kept, {}, leaving.map(key)), taking(earlier, {}, leaving.map(key))];
     for (const name of staying) {

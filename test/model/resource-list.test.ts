@@ -29,6 +29,8 @@ interface State {
   readonly service?: {
     readonly name: string;
     readonly servers: readonly string[];
+    /** Those of its servers that the device had when it first listed them. */
+    readonly adopted: readonly string[];
     readonly exclusive: boolean | undefined;
   };
 }
@@ -110,10 +112,11 @@ class Sequence {
     const carried = gone.some((each) => tuned.includes(each))
       ? this.#running().tuned.filter((each) => added.includes(each))
       : [];
+    const older = union(previous?.adopted ?? [], without(servers, previous?.servers ?? []));
     this.#state = {
       servers: next,
       tuned: union(without(tuned, gone), carried),
-      service: { name, servers: listed, exclusive },
+      service: { name, servers: listed, adopted: listed.filter((each) => older.includes(each)), exclusive },
     };
   }
 
@@ -137,13 +140,13 @@ class Sequence {
     this.#state = state;
   }
 
-  async #remove({ name, servers }: NonNullable<State["service"]>): Promise<void> {
+  async #remove({ name, servers, adopted }: NonNullable<State["service"]>): Promise<void> {
     const keep = this.#random.below(2) === 0;
     await this.#apply(
       `remove ${name}, keep: ${keep}`,
       site.api.post(`/services/${name}/removal`, { keep, mode: "plan" }),
     );
-    const gone = keep ? [] : servers;
+    const gone = keep ? [] : without(servers, adopted);
     this.#state = { servers: without(this.#state.servers, gone), tuned: without(this.#state.tuned, gone) };
   }
 

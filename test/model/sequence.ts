@@ -129,7 +129,7 @@ export class Sequence extends Trial {
     const { network } = this;
     this.#outOfBand(place, value);
     this.note("its import is lost");
-    const body = { devices: [deviceOf(place)], mode: "record", empty: "refuse" };
+    const body = { devices: [deviceOf(place)], mode: "record", empty: "refuse", desired: "overwrite" };
     await this.product.lose(() => this.product.run("/imports", body));
     for (const plan of network.plans.filter(({ state }) => state === "waiting" || state === "held")) {
       plan.state = "withdrawn";
@@ -143,7 +143,10 @@ export class Sequence extends Trial {
     const { network } = this;
     this.note(`${kind} ${device}`);
     this.product.clearLogs();
-    const [route, body] = kind === "import" ? ["/imports", { mode: "record", empty: "refuse" }] : ["/drift-checks", {}];
+    const [route, body] =
+      kind === "import"
+        ? ["/imports", { mode: "record", empty: "refuse", desired: "overwrite" }]
+        : ["/drift-checks", {}];
     const { outcomes } = await this.product.run<CheckDriftResult | ImportDevicesResult>(route, {
       devices: [device],
       ...body,

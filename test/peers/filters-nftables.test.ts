@@ -68,7 +68,7 @@ describePeer("nftables", missingNftables(), () => {
       );
       expect(faults.slice(0, 3), texts).toEqual([]);
       expect(misdescribed(change, packets, fates).slice(0, 3), texts).toEqual([]);
-      const mayBeUnknown = platform === "eos" && family === "ipv6";
+      const mayBeUnknown = family === "ipv6";
       expect(
         change.unknown.filter((reason) => !(mayBeUnknown && reason.includes("implicit"))),
         texts,

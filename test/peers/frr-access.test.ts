@@ -78,7 +78,7 @@ describe.skipIf(lacksRouters).each(IS_LONG ? FRR_RELEASES : ["8.4"])("FRR %s", {
   const accepts = (count) =>
     eventually(`${count} prefixes`, async () => (await show("bgp neighbors")).match(` ${count} accepted`)?.[0]);
   const load = async (lines, options = "") =>
-    (await cli.tenure(`load r1 @${options}`, lines)).text.replace(/\s+/gu, " ");
+    (await cli.tenure(`load r1 @ --no-check${options}`, lines)).text.replace(/\s+/gu, " ");
 
   beforeAll(async () => {
     site = await startSite();
@@ -160,7 +160,10 @@ describe.skipIf(lacksRouters).each(IS_LONG ? FRR_RELEASES : ["8.4"])("FRR %s", {
   });
 
   test("lost prefixes fail the check, and the undo brings them back", async () => {
-    const outcome = await cli.apply(`load r1 @ --checks ${checks}`, "ip prefix-list CUST seq 1 deny 172.16.2.0/24");
+    const outcome = await cli.apply(
+      `load r1 @ --no-check --checks ${checks}`,
+      "ip prefix-list CUST seq 1 deny 172.16.2.0/24",
+    );
     expect(outcome).toMatch(/r1 compensated.*had 3 accepted prefixes \(IPv4 Unicast\) and has 2/u);
     await accepts(3);
     expect(await show("bgp neighbors")).toContain("Connections established 1; dropped 0");
@@ -177,7 +180,7 @@ describe.skipIf(lacksRouters).each(IS_LONG ? FRR_RELEASES : ["8.4"])("FRR %s", {
   test("an undo that is interrupted after the list is restored still sends the refresh", async () => {
     const lines = "ip prefix-list CUST seq 1 deny 172.16.2.0/24\nip prefix-list UNUSED seq 5 permit any";
     failOnce(/^no ip prefix-list UNUSED/u, async () => ({ output: "% Configuration failed", prompt: "r1(config)#" }));
-    const { outcomes } = await site.apply(await cli.plan(`load r1 @ --checks ${checks}`, lines));
+    const { outcomes } = await site.apply(await cli.plan(`load r1 @ --no-check --checks ${checks}`, lines));
     expect(outcomes[0].undo.join("\n")).toMatch(/^no ip prefix-list CUST .*\nno ip prefix-list UNUSED .*\ndo clear/u);
     await accepts(3);
     await configure(console1, "no ip prefix-list UNUSED");
@@ -195,7 +198,7 @@ describe.skipIf(lacksRouters).each(IS_LONG ? FRR_RELEASES : ["8.4"])("FRR %s", {
   });
 
   test("nothing is sent if the session has moved to the changed peer since the plan was made", async () => {
-    const plan = await cli.plan("load r1 @", "router bgp 64501\n neighbor 10.1.0.2 shutdown");
+    const plan = await cli.plan("load r1 @ --no-check", "router bgp 64501\n neighbor 10.1.0.2 shutdown");
     source = "172.16.1.1";
     await r2.run("ip", "address", "add", `${source}/32`, "dev", "customer");
     expect(summary(await site.apply(plan))).toContain("returns through customer (bgp route 172.16.1.0/24)");

@@ -1,7 +1,16 @@
 /** State checks on real FRR routers, against a judge that asks the routers itself. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { edgeChanges } from "../support/cli/edge-changes.ts";
-import { OURS, PEERS, PRIVATE, ROUTERS, THEIRS, UNICAST, startEdgeNetwork } from "../support/cli/edge-network.ts";
+import {
+  CUSTOMERS,
+  OURS,
+  PEERS,
+  PRIVATE,
+  ROUTERS,
+  THEIRS,
+  UNICAST,
+  startEdgeNetwork,
+} from "../support/cli/edge-network.ts";
 import { lacksRouters } from "../support/cli/lab.ts";
 import { startSite } from "../support/pipeline-site.ts";
 import { CONFIRM, UNDRAIN, procedureLab } from "../support/procedure-lab.ts";
@@ -38,13 +47,21 @@ describe.skipIf(lacksRouters)("checked changes on two FRR edges", { timeout: 300
     async (change, { annotate }) => {
       const { name, edge, text } = change;
       const checked = `--check state ${witnesses(edge)} ${TIMING}`;
-      const tried = await applied(`load ${edge} @ ${checked}`, text);
+      const tried = await applied(`load ${edge} @ ${checked}`, text).catch((error) => {
+        if (!error.message.includes("--expect-loss")) throw error;
+        return { state: "refused", reason: error.message };
+      });
       const isApplied = tried.state === "applied";
       // The judge needs to see a change that the check has undone.
       if (!isApplied) await network.recovered();
+      const stated =
+        tried.state === "refused" ? [...new Set(tried.reason.match(/ --expect-loss [^\s"]+/gu))].join("") : "";
       const made = isApplied
         ? tried
-        : await applied(`load ${edge} @ --report-state ${witnesses(edge)} --check-delay 0s --settle 0s`, text);
+        : await applied(
+            `load ${edge} @ --no-check --report-state ${witnesses(edge)} --check-delay 0s --settle 0s${stated}`,
+            text,
+          );
       expect(made.state).toBe("applied");
       const lost = without(network.healthy, await network.settled());
       verdicts.push({ name, isApplied, isHarmful: lost.length > 0, reason: tried.reason });
@@ -76,11 +93,11 @@ describe.skipIf(lacksRouters)("checked changes on two FRR edges", { timeout: 300
     CHECK,
   ];
 
-  test("a procedure stops at the first edge that withdraws one prefix of nine", async () => {
+  test("a procedure that would withdraw one prefix of nine is refused", async () => {
     const steps = drained(`ip prefix-list OURS seq 2 deny ${OURS[0]}\n`);
-    const ended = await site.apply(await lab.create({ each: ["e1", "e2"], onFailure: "revert", steps }));
-    expect(ended.state).toBe("aborted");
-    expect(ended.reason).toContain(`e1: advertisement of ${OURS[0]} to ${PEERS.e1.isp} is lost`);
+    expect(await lab.refusal({ each: ["e1", "e2"], onFailure: "revert", steps })).toContain(
+      `e1 would stop advertising ${OURS[0]} to ${PEERS.e1.isp}`,
+    );
   });
 
   test("the revert of a procedure withdraws the prefix that it has added, and undrains", async () => {
@@ -89,6 +106,36 @@ describe.skipIf(lacksRouters)("checked changes on two FRR edges", { timeout: 300
     expect(state).toBe("applied");
     const reverted = await applied(`plan revert ${plan}`);
     expect([reverted.state, reverted.reason]).toEqual(["applied", undefined]);
+  });
+
+  test("by default, a loss on a neighbor undoes the change, and a predicted one is refused", async () => {
+    const slip = await applied("load e1 @ --settle 5s", "interface lo\n no ip ospf area 0\n");
+    expect([slip.state, slip.reason]).toEqual([
+      "aborted",
+      expect.stringMatching(/(?:core|e2): route to 10\.255\.0\.1\/32|BGP session/u),
+    ]);
+    await network.recovered();
+    const refusal = async (text) => (await lab.tenure("load e1 @", text)).text;
+    expect(await refusal(`router bgp 64500\n no neighbor ${PEERS.e1.customer}\n`)).toContain(
+      `would lose ${CUSTOMERS} from ${PEERS.e1.customer}, its only source`,
+    );
+    expect(await refusal(`ip route ${CUSTOMERS.replace(/\/\d+/u, "/30")} Null0\n`)).toContain(
+      `a part of its route to ${CUSTOMERS}`,
+    );
+  });
+
+  test.for([
+    ["a redundant link", "", "interface to-core\n shutdown\n"],
+    [
+      "a customer whose loss is stated",
+      ` --expect-loss ${PEERS.e1.customer}`,
+      `router bgp 64500\n neighbor ${PEERS.e1.customer} shutdown\n`,
+    ],
+  ])("by default, the shutdown of %s is applied", async ([, flags, text]) => {
+    const { plan, state, reason } = await applied(`load e1 @${flags}`, text);
+    expect([state, reason]).toEqual(["applied", undefined]);
+    expect(await lab.ok(`plan show ${plan}`)).toMatch(/also reads core, .*Expected loss on links: /su);
+    await applied(`plan revert ${plan}`);
   });
 
   test("a deleted static route is named in the review, and is not required", async () => {
@@ -102,7 +149,7 @@ describe.skipIf(lacksRouters)("checked changes on two FRR edges", { timeout: 300
   // Last, because it cuts a link.
   test("a witness of one check is compared by the next, and a revert keeps a prefix whose old path has failed", async () => {
     const importing = (map) => `router bgp 64500\n ${UNICAST}\n  neighbor ${PEERS.e1.isp} route-map ${map} in\n`;
-    await applied("load e1 @", importing("TYPO"));
+    await applied("load e1 @ --no-check", importing("TYPO"));
     await network.settled();
     const paused = await lab.untilPause({ each: "e1", steps: drained(importing("IN"), CONFIRM) });
     await network.routers.e2.run("ip", "link", "set", "to-isp", "down");

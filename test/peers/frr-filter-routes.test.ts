@@ -15,7 +15,6 @@ const REJECTED = "198.51.100.32/28";
 const CHECKED = "--check state --check-delay 0s --settle 0s --check-hold 0s";
 const WITHDRAW = `ip prefix-list OURS seq 2 deny ${LOST}\n`;
 const ACCEPT = `ip prefix-list CUSTOMER seq 20 permit ${REJECTED}\n`;
-const ALLOW = `If the loss is intended, add to the check's except: ${LOST}@default`;
 
 const router = (own, asn, peer, peerAsn, networks) => `bgp route-map delay-timer 1
 router bgp ${asn}
@@ -77,37 +76,55 @@ describe.skipIf(lacksRouters)("an FRR edge", () => {
   });
   afterAll(() => Promise.all([site, edge, isp].map((each) => each?.stop())));
 
-  test("a checked plan names the prefix that it withdraws, and the exception that it needs", async () => {
-    const plan = await lab.plan(`load e1 @ ${CHECKED}`, WITHDRAW);
-    const shown = await lab.ok(`plan show ${plan.plan}`);
-    expect(shown).toContain(`e1: ${ISP} is sent ${LOST} today, and will lose it`);
-    expect(shown).toContain(`e1: the state check will fail. ${ALLOW}`);
+  test("a plan that would fail its check is refused until it states the loss", async () => {
+    expect((await lab.tenure(`load e1 @ ${CHECKED}`, WITHDRAW)).text).toContain(
+      `e1 would stop advertising ${LOST} to ${ISP}. Nothing was sent. If that is intended, repeat the command with --expect-loss ${LOST}`,
+    );
+    const plan = await lab.plan(`load e1 @ ${CHECKED} --expect-loss ${LOST}`, WITHDRAW);
+    expect(plan.cautions).toEqual([`e1: ${ISP} is sent ${LOST} today, and will lose it`]);
   });
 
   test("a procedure names the step and its check", async () => {
     const drain = { name: "drain", load: { text: "router bgp 64500\n bgp graceful-shutdown\n" } };
-    const steps = [
-      drain,
-      { name: "filter", load: { text: WITHDRAW } },
-      { check: "state" },
-      UNDRAIN,
-      { check: "state" },
-    ];
-    const { cautions } = await lab.create({ each: "e1", steps });
-    expect(cautions).toEqual([
-      `e1: in step 2 (filter), ${ISP} is sent ${LOST} today, and will lose it`,
-      `e1: the state check in step 3 will fail. ${ALLOW}`,
-    ]);
+    const procedure = (stated) => ({
+      each: "e1",
+      steps: [drain, { name: "filter", load: { text: WITHDRAW }, ...stated }, { check: "state" }, UNDRAIN],
+    });
+    expect(await lab.refusal(procedure())).toContain(`add to the step: expectLoss: ["${LOST}"]`);
+    const { plan, cautions } = await lab.create(procedure({ expectLoss: [LOST] }));
+    expect(cautions).toEqual([`e1: in step 2 (filter), ${ISP} is sent ${LOST} today, and will lose it`]);
+    expect(await lab.ok(`plan show ${plan}`)).toContain(`Expected loss: ${LOST}.`);
   });
 
   test("an inbound policy names the accepted routes", async () => {
     const text =
       "route-map IN deny 10\n match ip address prefix-list FIRST\nroute-map IN permit 20\n set local-preference 50\n";
-    const { cautions } = await lab.plan("load e1 @", text);
+    const { cautions } = await lab.plan("load e1 @ --no-check", text);
     expect(cautions).toEqual([
       `e1: ${THEIRS[0]} is accepted from ${ISP} today, and will be rejected`,
       `e1: ${THEIRS[1]} is accepted from ${ISP} today, and its attributes will change`,
     ]);
+  });
+
+  test("a leak names the routes of the BGP table by their source, and not the link's own prefix", async () => {
+    const { cautions } = await lab.plan(
+      `load e1 @ --expect-gain ${ISP}`,
+      "ip prefix-list OURS seq 30 permit 0.0.0.0/0 le 32\n",
+    );
+    expect(cautions).toEqual([
+      `e1: ${ISP} is sent 2 prefixes today, and will be sent up to 3 more: 2 learned from ${ISP}, ${NEW}`,
+    ]);
+  });
+
+  test("a new peer has its findings, and neither a reset nor a listing", async () => {
+    const peer = "neighbor 203.0.113.14";
+    const bindings = `address-family ipv4 unicast\n  ${peer} prefix-list FIRST in\n  ${peer} prefix-list OURS out\n`;
+    const { plan, cautions } = await lab.plan("load e1 @", `router bgp 64500\n ${peer} remote-as 64497\n ${bindings}`);
+    const shown = await lab.ok(`plan show ${plan}`);
+    expect(shown).toContain(`now accepts ${THEIRS[0]}`);
+    expect(shown).toContain("now advertises 192.0.2.0/25 le 28");
+    expect(shown).not.toMatch(/reset|disruptive|not computed for "neighbor \S+ prefix-list/u);
+    expect(cautions).toEqual([]);
   });
 
   test("a router that does not keep its rejected routes names none, and gives no warning", async () => {
@@ -128,10 +145,10 @@ describe.skipIf(lacksRouters)("an FRR edge", () => {
 
   test("other routes leave the approved change as it is, and the peer gets what the plan has named", async () => {
     const text = `${WITHDRAW}ip prefix-list OURS seq 20 permit ${NEW}\n`;
-    const first = await lab.plan("load e1 @", text);
+    const first = await lab.plan(`load e1 @ --expect-loss ${LOST}`, text);
     expect(first.cautions).toEqual([
       `e1: ${ISP} is sent ${LOST} today, and will lose it`,
-      `e1: ${NEW} is in the routing table today, and may now be sent to ${ISP}`,
+      `e1: ${ISP} is sent 2 prefixes today, and will be sent up to 1 more: ${NEW}`,
     ]);
 
     await isp.vtysh("configure\nrouter bgp 64501\nneighbor 203.0.113.1 shutdown");
@@ -139,7 +156,7 @@ describe.skipIf(lacksRouters)("an FRR edge", () => {
       "the session to end",
       async () => !(await edge.vtysh("show bgp neighbors")).includes("= Established") || undefined,
     );
-    const second = await lab.plan("load e1 @", text);
+    const second = await lab.plan(`load e1 @ --expect-loss ${LOST}`, text);
     expect([second.cautions, second.sections]).toEqual([[], first.sections]);
 
     await isp.vtysh("configure\nrouter bgp 64501\nno neighbor 203.0.113.1 shutdown");

@@ -44,14 +44,14 @@ describe.skipIf(lacksRouters)("a maintenance on two FRR spines", { timeout: isLo
     for (const name of SPINES) {
       if (!(await running(name)).includes("address-family ipv6")) continue;
       await fabric[name].vtysh(`configure\nrouter bgp 64500\naddress-family ipv6 unicast\nno ${ACTIVATES}`);
-      await lab.ok(`import ${name}`);
+      await lab.ok(`import ${name} --overwrite-desired`);
     }
     await converged(fabric);
     for (const name of SPINES) await fabric[name].run("truncate", "--size=0", LOG);
   }, 300_000);
 
   const running = (name) => fabric[name].vtysh("show running-config");
-  const create = (steps, files = {}) => lab.create({ ...PROCEDURE, steps }, { ...FILES, ...files });
+  const create = (steps, files = {}, flags = "") => lab.create({ ...PROCEDURE, steps }, { ...FILES, ...files }, flags);
 
   /** The configuration commands that bgpd has logged in this test. */
   const commandsOn = async (name) =>
@@ -163,7 +163,10 @@ describe.skipIf(lacksRouters)("a maintenance on two FRR spines", { timeout: isLo
     const wrongAs = { "ipv6.cfg": "router bgp 64500\n neighbor BORDER local-as 64511\n" };
     const quick = [DRAIN, { wait: "3s" }, CHANGE, { ...QUICK_CHECK, settle: "0s" }, UNDRAIN];
     const before = await running("spine2");
-    const { ended, pings } = await pingedRun(await create(isLong ? PROCEDURE.steps : quick, wrongAs), annotate);
+    const { ended, pings } = await pingedRun(
+      await create(isLong ? PROCEDURE.steps : quick, wrongAs, "--no-check"),
+      annotate,
+    );
     expect([ended.state, statesOf(ended)]).toEqual(["partial", "done,done,done,failed,pending,pending"]);
     expect(ended.reason).toMatch(/spine1: BGP session 198\.51\.100\.6: established -> /u);
     expect(await running("spine1")).toContain(DRAINS);

@@ -75,11 +75,18 @@ describe.skipIf(lacksRouters)("three FRR routers", { timeout: 180_000 }, () => {
     await cli.ok("drift --all");
   });
 
+  test("an AS number that the peer does not expect is refused", async () => {
+    const before = await running(r2);
+    const { code, text } = await cli.tenure("load r2 examples/routers/wrong-as.cfg");
+    expect([code, text]).toEqual([1, expect.stringContaining("r3 would expect AS 64500, but r2 is in AS 64511")]);
+    expect(await running(r2)).toBe(before);
+  });
+
   test("a change that breaks BGP is undone by its check, and the ping returns", async () => {
     const before = await running(r2);
-    expect(await cli.apply("load r2 examples/routers/wrong-as.cfg --checks examples/routers/bgp-check.yaml")).toMatch(
-      /^aborted: r2 compensated.*198\.51\.100\.6 was established/u,
-    );
+    expect(
+      await cli.apply("load r2 examples/routers/ttl-security.cfg --checks examples/routers/bgp-check.yaml"),
+    ).toMatch(/^aborted: r2 compensated.*198\.51\.100\.6: established/u);
     expect(await running(r2)).toBe(before);
     await pings();
     expect(await cli.ok("state r2 /status/interface[name=to-r3]/state")).toMatch(/\bup\b/u);
@@ -88,7 +95,9 @@ describe.skipIf(lacksRouters)("three FRR routers", { timeout: 180_000 }, () => {
   describe("state before and after", () => {
     const CHECKED = "--check state --check-delay 2s --settle 3s --check-hold 3s";
     const WRONG_AREA = "interface to-r1\n no ip ospf area 0\n ip ospf area 1";
-    const FILTER = `route-map NONE deny 10
+    // Planning sees no metrics, so only the check can tell that no route has this one.
+    const FILTER = `route-map NONE permit 10
+ match metric 999
 router bgp 64500
  address-family ipv4 unicast
   neighbor 198.51.100.6 route-map NONE out`;
@@ -149,9 +158,14 @@ router bgp 64500
       await recovers();
     });
 
-    test("a wrong OSPF area is shown and undone", async () => {
+    test("a wrong OSPF area is refused", async () => {
+      const { code, text } = await cli.tenure("load r2 @", WRONG_AREA);
+      expect([code, text]).toEqual([1, expect.stringContaining("OSPF area 0.0.0.1, but r1 to-r2 has 0.0.0.0")]);
+    });
+
+    test("a lost OSPF neighbor is shown and undone", async () => {
       const before = await running(r2);
-      const { state, shown } = await applied(`load r2 @ ${CHECKED}`, WRONG_AREA);
+      const { state, shown } = await applied(`load r2 @ ${CHECKED}`, "interface to-r1\n no ip address 198.51.100.2/30");
       expect(state).toBe("aborted");
       expect(shown).toContain("lost: OSPF neighbor 192.0.2.1 on to-r1: full -> absent");
       expect(await running(r2)).toBe(before);
@@ -210,7 +224,7 @@ router bgp 64500
   });
 
   test("removing the service leaves what was there before", async () => {
-    expect(await cli.apply("service remove backbone")).toMatch(/^applied/u);
+    expect(await cli.apply("service remove backbone --no-check")).toMatch(/^applied/u);
     expect(await running(r1)).toContain("interface to-r2\n description by hand\n ip ospf retransmit-interval 3\nexit");
     expect(await running(r2)).not.toMatch(/router|interface/u);
     expect(await cli.apply("load r1 @", "interface lo\n description x")).toMatch(/^applied/u);
@@ -226,7 +240,7 @@ router bgp 64500
     async ([, name, lines, removals]) => {
       const router = { r1, r3 }[name];
       await router.vtysh(`configure\n${EQUAL_LINES}\nend\nconfigure\nlog file ${LOG}\nlog commands`);
-      await cli.ok(`import ${name}`);
+      await cli.ok(`import ${name} --overwrite-desired`);
       const earlier = await router.run("cat", LOG);
       const plan = await cli.plan(`load ${name} @`, lines);
       const listed = (await site.section(plan, name)).cli.commands.map((each) => each.trim());
@@ -245,7 +259,7 @@ router bgp 64500
       expect(await cli.tenure(line)).toMatchObject({ code: 1, text: expect.stringContaining("not running: bgpd") });
     expect(await site.goal("r2")).toBe(goal);
     await cli.ok("device set r2 --provider-option disabledDaemons=bgpd");
-    await cli.ok("import r2");
+    await cli.ok("import r2 --overwrite-desired");
     expect(await site.goal("r2")).not.toContain("64500");
   });
 });

@@ -36,7 +36,7 @@ describe.skipIf(lacksRouters).each(RELEASES)("FRR %s", { timeout: 180_000 }, (re
   test("lines that look like typing errors are removed and written again", async () => {
     await router.vtysh(release === "10" ? `${ODD_LINES}\n set nexthop blackhole` : ODD_LINES);
     const printed = await running();
-    await cli.ok("import r1");
+    await cli.ok("import r1 --overwrite-desired");
     // The block stays at first, so that each group needs its own command.
     const withoutPeers = `${blank.replace(/^end\s*$/mu, "")}router bgp 64500\n`;
     expect(await replace(withoutPeers)).toMatch(/^applied/u);

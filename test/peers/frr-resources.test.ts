@@ -156,7 +156,7 @@ describe.skipIf(lacksRouters).each(FRR_RELEASES)("FRR %s", { timeout: 180_000 },
     expect(linesOf(await running(), COPY)).toEqual(linesOf(before, SIBLING));
 
     rmSync(file);
-    const removal = await put(" --prune");
+    const removal = await put(" --prune --no-check");
     const review = await cli.ok(`plan show ${removal.plan}`);
     expect(review).toContain(`peer ${COPY} is removed`);
     expect(review).not.toContain("not computed");

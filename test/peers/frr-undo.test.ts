@@ -59,7 +59,8 @@ describe.skipIf(lacksRouters).each(RELEASES)("FRR %s", { timeout: 180_000 }, (re
       routers[name] = router;
       site.atEnd(() => router.stop());
       await router.vtysh(CONFIG);
-      await cli.add(name, router.port, router.login, `--provider cli --profile ${profile} --timeout commit=5`);
+      const saving = name === "few" ? " --no-save" : "";
+      await cli.add(name, router.port, router.login, `--provider cli --profile ${profile} --timeout commit=5${saving}`);
     }
   });
   afterEach(() => vi.restoreAllMocks());
@@ -133,7 +134,7 @@ router ospf
     const shown = (await cli.tenure(`plan show ${plan}`)).text;
     expect(shown).toMatch(/commands of the undo:[^]*no network 10.8.0.0\/24/u);
     expect(shown).not.toContain("tenure-cli:");
-    await cli.ok("import full");
+    await cli.ok("import full --overwrite-desired");
   });
 
   test("a temporary copy is removed after a lost session", async () => {

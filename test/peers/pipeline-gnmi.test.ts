@@ -49,6 +49,7 @@ describePeer("the pipeline over gNMI", ygotMissing ?? pygnmiMissing, () => {
   const reach = (port: number): readonly string[] => [
     "--address",
     `127.0.0.1:${String(port)}`,
+    "--no-save",
     "--credentials",
     site.credentials,
     "--tls-ca",

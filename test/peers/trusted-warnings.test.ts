@@ -90,6 +90,9 @@ for (const set of CI_SETS)
         return [...lab.warnings, ...effectsOf(start, lab)];
       };
       expect(await warningsOf(group === undefined ? client : { group })).toEqual([]);
-      expect(await warningsOf({ peerAs: 65002 })).toEqual([expect.stringMatching(/^new peer 10.0.0.2 accepts all/u)]);
+      expect(await warningsOf({ peerAs: 65002 })).toEqual([
+        expect.stringMatching(/\(new session\), used by peer 10.0.0.2 \(ipv4 in\): now accepts any/u),
+        expect.stringMatching(/\(new session\), used by peer 10.0.0.2 \(ipv4 out\): now advertises any/u),
+      ]);
     });
   });

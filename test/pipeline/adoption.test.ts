@@ -93,8 +93,8 @@ describe.concurrent("ownership-only plans", () => {
 
   test("an adoption may not prune a service", async () => {
     await site.imported(["pruned"], EXISTING);
-    const path = await service("pruned", SAME_MTU);
-    await tenure(0, "service", "put", dirname(path), "--adopt", "--record");
+    const path = await service("pruned", `{path: "${MTU}", value: 1500}`);
+    await tenure(0, "service", "put", dirname(path), "--record");
     await rm(path);
     expect(await tenure(1, "service", "put", dirname(path), "--adopt", "--prune")).toContain(
       "service pruned would delete",
@@ -121,7 +121,7 @@ describe.concurrent("ownership-only plans", () => {
     await site.imported(["waits"], { modules: SMALL_MODULES, initialConfigXml });
     const path = await file(
       "waits.yaml",
-      "{kind: Interface, name: waits, targets: [waits], spec: {name: eth0, vrf: red}}",
+      "{kind: Interface, name: waits, targets: [waits], wait: true, spec: {name: eth0, vrf: red}}",
     );
     expect(await tenure(1, "service", "put", path, "--adopt")).toMatch(
       /would wait on waits.*VRF red is not configured/su,

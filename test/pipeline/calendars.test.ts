@@ -83,7 +83,7 @@ test("an all-or-nothing plan needs a common window within its approval", async (
   });
   const one = await change(["sun"]);
   expect(await site.refusal(approve(one, { until: "+2d" }))).toMatchObject({ code: "no-window" });
-  await approve(one, { at: "2031-01-13T12:00Z" });
+  await approve(one, { at: "2031-01-13T12:00Z", until: "2031-01-21T00:00Z" });
   await site.moveTo("2031-01-12T23:00Z");
   await site.moveTo("2031-01-13T12:00Z");
   await waitsFor(one, "from Sun 19 Jan 2031 22:00 UTC");
@@ -130,7 +130,12 @@ test("a per-device plan writes each device in its own window, and its canary fir
 
 test.for([
   { name: "missed", monday: "2031-03-03", terms: {}, late: "2031-03-15T23:00Z" },
-  { name: "missed-at", monday: "2031-03-17", terms: { at: "2031-03-22T12:00Z" }, late: "2031-03-29T23:00Z" },
+  {
+    name: "missed-at",
+    monday: "2031-03-17",
+    terms: { at: "2031-03-22T12:00Z", until: "2031-03-31T00:00Z" },
+    late: "2031-03-29T23:00Z",
+  },
 ])("$name: a missed window ends in an alert, even in the next one", async ({ name, monday, terms, late }) => {
   await site.moveTo(monday);
   const device = await deviceWith(name, weekly("sat"));
@@ -149,11 +154,20 @@ test.for([
   expect(await alert()).toBeUndefined();
 });
 
+test("an approval with only a start ends four hours later", async () => {
+  await site.moveTo("2031-04-01");
+  const [device] = await site.imported(["open-ended"]);
+  const plan = await change(["open-ended"]);
+  await approve(plan, { at: "2031-04-01T22:00Z" });
+  await site.moveTo("2031-04-02T02:01Z");
+  expect([await endOf(plan), writesTo(device)]).toEqual(["expired", []]);
+});
+
 test("a calendar or label that changes while a plan waits takes effect", async () => {
   await site.moveTo("2031-04-07");
   const [device] = await site.imported(["moved"]);
   const plan = await change(["moved"]);
-  await approve(plan, { at: "2031-04-08T00:00Z" });
+  await approve(plan, { at: "2031-04-08T00:00Z", until: "2031-05-02T00:00Z" });
   const label = (zone: string) => site.api.post("/devices/moved/metadata", { labels: { zone } });
   await label("frozen");
   const freezes = [{ from: "2031-04-01T00:00", to: "2031-05-01T00:00", reason: "audit" }];

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { restoreBackup } from "../../graph/backup/restore-backup.ts";
 import { realFiles } from "../../graph/disk/files.ts";
 import { eventually } from "../support/eventually.ts";
-import { interfaceXml, mtuOn, startSite, writesTo } from "../support/pipeline-site.ts";
+import { exampleModules, interfaceXml, mtuOn, startSite, writesTo } from "../support/pipeline-site.ts";
 import { ETH0, procedureLab, commandsOf } from "../support/procedure-lab.ts";
 
 let site, lab;
@@ -81,6 +81,57 @@ test("a change that catches up is pending, and its cancel says what it did", asy
   expect((await site.api.get(`/plans/${plan.plan}/actions`)).cancel).toEqual({ allowed: true });
   expect(await lab.ok(`plan cancel ${plan.plan}`)).toBe(`c2 will no longer get the change of plan ${plan.plan}.\n`);
   expect(await lab.ok(`plan show ${plan.plan}`)).toMatch(/Change: cancelled by operator1 at \d{4}/u);
+});
+
+test("an import does not discard a change that is pending on its device", async () => {
+  const { plan, late } = await pending("kept");
+  await lab.ok("device pause kept2");
+  await late.setNetwork("reachable");
+  for (const options of [
+    { mode: "preview", desired: "overwrite" },
+    { mode: "record", desired: "overwrite" },
+  ]) {
+    const started = await site.api.post("/imports", { devices: ["kept1", "kept2"], empty: "refuse", ...options });
+    const failed = (await site.run(started)).outcomes.filter(({ kind }) => kind === "failed");
+    expect(failed).toMatchObject([{ code: "ChangePending", message: expect.stringContaining(`cancel ${plan.plan}`) }]);
+  }
+  expect(await lab.tenure("import kept1 kept2")).toMatchObject({
+    code: 3,
+    out: expect.stringMatching(/kept2 +drift/u),
+  });
+  await lab.ok("device resume kept2");
+  await site.drift(["kept2"]);
+  await statusWhen(plan, "applied");
+  expect(mtuOn(late)).toBe("9000");
+});
+
+test("no import discards a pending change that new modules do not allow", async () => {
+  const { plan } = await pending("unfit");
+  await lab.ok("device pause unfit2");
+  const modules = exampleModules().map((each) => ({
+    ...each,
+    text: each.text.replace("68..9216", "68..4000").replace("revision 2026-01-01", "revision 2026-02-01"),
+  }));
+  const upgraded = await site.start("unfit2", { modules });
+  await lab.ok(`device set unfit2 --address 127.0.0.1:${upgraded.port} --host-key ${upgraded.fingerprint}`);
+  const refused = { code: 1, out: expect.stringContaining(`${plan.plan}, which its new modules do not allow`) };
+  expect(await lab.tenure("import unfit2")).toMatchObject(refused);
+  expect(await lab.tenure("import unfit2 --keep-desired")).toMatchObject(refused);
+  upgraded.edit(interfaceXml("eth1", "<description>out of band</description>"));
+  expect(await lab.tenure("import unfit2")).toMatchObject(refused);
+  await lab.ok(`plan cancel ${plan.plan}`);
+  expect(await lab.tenure("import unfit2")).toMatchObject({
+    code: 3,
+    out: expect.stringMatching(/not imported; revision \d+: 0 changed, 1 removed[^]*invalid under the new modules/u),
+  });
+});
+
+test("a device is imported once its pending change is cancelled", async () => {
+  const { plan, late } = await pending("gone");
+  await lab.ok(`plan cancel ${plan.plan}`);
+  await late.setNetwork("reachable");
+  expect(await site.importOf("gone2")).toMatchObject([{ kind: "imported" }]);
+  expect(await site.goal("gone2")).not.toContain("9000");
 });
 
 test("every plan of a change gives its id, its plans and its runs", async () => {

@@ -55,7 +55,7 @@ test("a late device is a failed attempt inside a running workflow", async () => 
   const plan = await lab.plan(`set b* ${ETH0}/mtu 9000 --policy per-device --title jumbo`);
   await approve(plan, { carry: true });
   expect(await details(plan, "Next attempt at")).toMatch(
-    /jumbo[^]*pending[^]*Requested by operator1[^]*b2: .*Last error/u,
+    /jumbo[^]*pending[^]*Requested by operator1[^]*b2: .*The last attempt failed/u,
   );
   const failed = await temporal((client) =>
     client.workflow.count('WorkflowType="planAndApply" AND ExecutionStatus="Failed"'),

@@ -75,9 +75,12 @@ test("a firewall from a router.db is backed up, and only real changes are drift"
   for (const change of [{ community: "hidden-c" }, { hash: "SH2bbbb" }, { policies: [2, 1] }]) {
     Object.assign(device.state, change);
     expect(await cli.tenure("drift fw")).toMatchObject({ code: 3, text: expect.not.stringContaining("hidden-") });
-    expect(await cli.ok("import fw")).not.toContain("guessed");
+    expect(await cli.ok("import fw --overwrite-desired")).not.toContain("guessed");
   }
   expect(await cli.ok("drift fw")).toContain("in sync");
+  device.state.reads = 90_000;
+  await cli.ok("drift fw");
+  expect(await cli.ok("show fw --running --secrets")).toContain("set secret ENC SH2900");
 });
 
 test("a platform without show version is recognised", async () => {

@@ -85,7 +85,7 @@ test("show, search, query, blame, drift and diff work on lines, without secrets"
   const drift = await cli.tenure("drift read");
   expect(drift.text).toMatch(/interface GigabitEthernet0\/1\n.*ip ospf cost 5[^]*snmp-server community secret/u);
   expect(drift.text).not.toContain("-word");
-  await cli.ok("import read");
+  await cli.ok("import read --overwrite-desired");
   expect(await cli.ok(`diff ${revision} ${revision + 1}`)).toMatch(/\+ +ip ospf cost 5/u);
 });
 

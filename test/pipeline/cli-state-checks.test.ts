@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
 import { LOGIN, startSite } from "../support/pipeline-site.ts";
-import { UNDRAIN, procedureLab } from "../support/procedure-lab.ts";
+import { CONFIRM, UNDRAIN, procedureLab } from "../support/procedure-lab.ts";
 
 const BGP = "ip routing\nrouter bgp 64500\n neighbor 192.0.2.2 remote-as 64501\n";
 const OSPF = "ip routing\nrouter ospf 1\n router-id 192.0.2.1\n";
@@ -46,6 +46,22 @@ test.each(["ios", "eos"])("a procedure on %s sends nothing until the BGP session
   shell.fault = undefined;
   expect((await lab.resume(stopped)).state).toBe("applied");
   expect(await lab.ok(`plan show ${stopped.plan}`)).toContain("no difference in interfaces, BGP");
+});
+
+test.each([
+  [2, "applied"],
+  [3, "partial"],
+])("a procedure whose check has %i failed reads after the settling time is %s", async (count, state) => {
+  const name = `unread${count}`;
+  const shell = await added(name, BGP, established);
+  const steps = [{ load: { text: CHANGE } }, CONFIRM, CHECK];
+  const plan = await lab.untilPause({ each: name, checkEach: false, steps });
+  let reads = 0;
+  shell.fault = (line, run) => {
+    if (line.includes("bgp all")) reads += 1;
+    return (reads <= count ? refusesNeighbors : established)(line, run);
+  };
+  expect([(await lab.resume(plan)).state, reads]).toEqual([state, 3]);
 });
 
 test("a device is not drained while its partner's sessions are unknown, unless every check leaves them out", async () => {

@@ -61,7 +61,7 @@ test("a rule finds, refuses and deletes the default communities, and compares no
     return JSON.parse(out).rules[0].results.map(({ device, result }) => `${device} ${result}`);
   };
   expect(await resultsOf("--rule snmp")).toEqual(["snmp1 fail", "snmp2 pass"]);
-  expect(await resultsOf("--rule snmp --running")).toEqual(["snmp1 fail", "snmp2 pass"]);
+  expect(await resultsOf("--rule snmp --desired")).toEqual(["snmp1 fail", "snmp2 pass"]);
   const refused = await cli.tenure("load snmp2 @", "snmp-server community private RW\n");
   expect(refused.text).toContain("this would add 1 violation of compliance rule snmp");
   const plan = await cli.plan("compliance --fix snmp");
@@ -131,15 +131,15 @@ test("a lost line fails only the running configuration, and its fix puts back th
   for (const start of ["logging host", "enable secret", "ntp server", "10 permit"])
     loseLines(shell.device.running, start);
   await cli.tenure("drift lost1");
-  expect(await cli.ok("compliance --rule lost")).toContain("tenure compliance --running");
-  const report = await cli.tenure("compliance --rule lost --running");
+  expect(await cli.ok("compliance --rule lost --desired")).toContain("Compliant (desired state only)");
+  const report = await cli.tenure("compliance --rule lost");
   expect(report.code).toBe(3);
   expect(report.text).toMatch(
     /^Running configuration[^]*logging host \*: the required line is missing\n +in version 2/u,
   );
-  expect(await cli.ok("compliance --fix lost")).toContain("of lost1 does; repeat the fix with --running");
+  expect(await cli.ok("compliance --fix lost --desired")).toContain("does; repeat the fix without --desired");
   const goal = await site.goal("lost1");
-  const fix = () => cli.apply("compliance --fix lost --running --allow-management-path");
+  const fix = () => cli.apply("compliance --fix lost --allow-management-path");
   expect(await changesOf(shell, fix)).toEqual([
     "+enable secret 9 $9$only-a-test",
     "+ip access-list standard MGMT > 10 permit 192.0.2.1",
@@ -285,7 +285,10 @@ test("a failed read is named, and new hardware that was never read is unknown", 
   await putRule("gone", { lines: "ntp server *" });
   await shell.stop();
   await cli.tenure("drift gone1");
-  expect(await cli.ok("compliance --rule gone --running")).toContain("an earlier one was checked: gone1");
+  expect(await cli.tenure("compliance --rule gone --running")).toMatchObject({
+    code: 1,
+    text: expect.stringMatching(/unknown +gone1: a later read failed[^]*an earlier one was checked: gone1/u),
+  });
   expect(await cli.ok("search ntp --running --devices gone1")).toContain("a later read failed on gone1");
 
   const { port } = await start("hostname blank");
@@ -308,7 +311,7 @@ test("a rule about lines whose read is skipped is unknown", async () => {
     [{ path: "/hostname", required: true }, 0],
   ]) {
     await putRule("skip", fields);
-    expect(await cli.tenure("compliance --rule skip --running")).toMatchObject({ code });
+    expect(await cli.tenure("compliance --rule skip --desired")).toMatchObject({ code });
     expect(await cli.tenure("compliance --rule skip")).toMatchObject({ code });
   }
 });

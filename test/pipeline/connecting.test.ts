@@ -91,7 +91,7 @@ test("device set --provider keeps sync, history and ownership", async () => {
   const records = async () => [await tenure("history", "moving", mtuPath()), await tenure("blame", "moving")];
   await setMtu(9000);
   const steps = [
-    ["gnmi", at(device.ports.gnmi), ca(device)],
+    ["gnmi", at(device.ports.gnmi), ca(device), "--no-save"],
     ["restconf", at(device.ports.restconf), ca(device)],
     ["netconf", at(device.port)],
   ];
@@ -139,7 +139,7 @@ test("case 79: a Set that fails inside the device is split only under a new appr
     gnmi: {},
     initialConfigXml: interfaceXml("eth0", "<type>ethernet</type><mtu>4000</mtu>"),
   });
-  await tenure("device", "add", "split", login(), at(device.ports.gnmi), ca(device), `--yang=${YANG}`);
+  await tenure("device", "add", "split", login(), at(device.ports.gnmi), ca(device), `--yang=${YANG}`, "--no-save");
   await tenure("import", "split");
   device.edit(interfaceXml("eth0", "<description>drifted</description><mtu>4001</mtu>"));
   const action = { kind: "fail", tag: "rollback-failed", message: "parent was deleted" } as const;

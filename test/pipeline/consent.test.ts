@@ -181,6 +181,7 @@ test("case 254: a token from the author is not another person, and a decision re
   });
   expect(await as("san1", "audit", "--plan", plan.plan)).toMatchObject([
     { action: "plan.waiting" },
+    { result: "ok", change: plan.plan },
     { result: "refused", ...source("token", "admin1", "(local)") },
     { result: "refused", ...source("session", "other1", "admin1", "(local)") },
     { action: "plan.approve", result: "ok", ...source("session", "(local)") },

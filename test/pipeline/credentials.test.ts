@@ -8,6 +8,7 @@ import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
 import { eventually } from "../support/eventually.ts";
 import { type Site, exampleModules, mtuOn, mtuService, startSite } from "../support/pipeline-site.ts";
 import { runInProcess } from "../support/run-cli.ts";
+import { shiftClock } from "../support/shifted-clock.ts";
 
 let site: Site;
 beforeAll(async () => {
@@ -168,11 +169,12 @@ test("a device that its watch does not read raises an alert, also after a restar
   await site.idle();
   expect(await alerts("devices-unread")).toEqual([]);
   await site.worker().shutDown();
-  const { now } = Date;
-  const clock = vi.spyOn(Date, "now").mockImplementation(() => now() + 4 * 3_600_000);
-  onTestFinished(() => clock.mockRestore());
+  shiftClock(4 * 3_600_000);
+  onTestFinished(() => shiftClock(0));
   await site.restart();
-  expect(await alerts("devices-unread")).toMatchObject([{ details: [expect.stringMatching(/^w0, .*no check$/u)] }]);
+  expect(await alerts("devices-unread")).toMatchObject([
+    { details: [expect.stringMatching(/^w0: not compared for 4 hours; .*no check$/u)] },
+  ]);
   expect(await metrics()).toContain("tenure_devices_unread 1");
   await site.drift(names);
   expect(await alerts("devices-unread")).toEqual([]);

@@ -115,11 +115,8 @@ acrossChange(
 
 acrossChange("owners and blame hold, and the same files plan nothing", "owned", async (shell) => {
   const lines = "logging zone b rate 2\nlogging width 80\nrouter lab\n network blue";
-  const service = linesService("owner", "owned", [
-    { lines },
-    { path: RATE },
-    { lines: "logging stamp", relation: "depends" },
-  ]);
+  const rules = [{ lines }, { path: RATE }, { lines: "logging stamp", relation: "depends" }];
+  const service = `${linesService("owner", "owned", rules)}onRemove: delete-object\n`;
   await apply(put(service));
   const since = await revision();
   const { sync } = await site.show("owned");
@@ -150,7 +147,7 @@ acrossChange("drift stays drift, and an override stays in effect", "drifted", as
   const service = linesService("overridden", "drifted", [{ lines: "logging depth 3" }]);
   await apply(put(service));
   edit(shell, "depth 3", "depth 4");
-  await cli.ok("import drifted");
+  await cli.ok("import drifted --overwrite-desired");
   edit(shell, "rate 5", "rate 6");
   await cli.tenure("drift drifted");
   const { sync } = await site.show("drifted");

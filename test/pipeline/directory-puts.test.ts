@@ -367,7 +367,7 @@ describe("case 360: reverts", () => {
     const created = ruled("n-created", ["n1"], [vlan(7, "x")]);
     await lab.write("all.yaml", ...ruled("n-changed", ["n1"], [mtu(9000)]), definition, ...created);
     await lab.apply("plan", "revert", (await lab.put()).plan);
-    await lab.tenure(0, "history", "prune", "--before", "2999-01-01T00:00:00Z");
+    await lab.tenure(0, "history", "prune", "--before", "+30s", "--yes");
     for (let round = 0; round < 2; round++) {
       const { header, operations } = await lab.put();
       expect([operations, header.notCorrected?.map(({ service }) => service)]).toEqual([

@@ -181,7 +181,7 @@ describe.concurrent("nothing is planned, stored or sent", () => {
       expect(await refused(...create)).toContain("tenure device set m1");
       expect((await tenure("device", "set", name, "--address", address)).code).toBe(0);
       for (const direction of ["enforce", "accept"])
-        expect(await refused(...create, "--direction", direction)).toContain("tenure import m1 --preview");
+        expect(await refused(...create, "--direction", direction)).toContain("Run: tenure import m1");
       expect((await site.submit(text)).kind).toBe("failed");
     });
     await site.importOf(name);
@@ -212,8 +212,8 @@ describe.concurrent("nothing is planned, stored or sent", () => {
       modules,
       moduleSelection: { preferFolder: true },
     });
-    await site.importOf("u1");
     device.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
+    await site.importOf("u1");
     await untouched([device], async () => {
       for (const command of [["drift"], ["import"], ["device", "show"]]) {
         const { code, out } = await tenure(...command, "u1");

@@ -46,7 +46,7 @@ test.each([
   const lab = new DirectoryLab(site, kind);
   const [first, second] = [`acme-${kind}`, `transit-${kind}`];
   const peer = (name: string, description: string, more: object = {}): object => ({
-    ...{ kind: "BGPPeer", name, targets: [edge, other], ...more },
+    ...{ kind: "BGPPeer", name, targets: [edge, other], allRoutes: true, ...more },
     spec: { address: "192.0.2.1", peerAs: 64501, enabled: true, description },
   });
   const port = (mtu: number): object => ({

@@ -3,6 +3,7 @@ import { mkdir, readdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { PlanSummary } from "../../contract/api/plans/views.ts";
+import { eventually } from "../support/eventually.ts";
 import { type Site, mtuOn, startSite } from "../support/pipeline-site.ts";
 import { type CliOutcome, runInProcess } from "../support/run-cli.ts";
 import { storedBytes } from "../support/stored-bytes.ts";
@@ -55,6 +56,26 @@ describe.concurrent("everyday changes", () => {
     expect((await tenure("set", "copied", "interfaces", "interface", "eth7", "--preview")).out).toContain("eth7");
     await json("state", "copied", words);
     await json("plan", "create", "--device", "copied", "--direction", "enforce", "--path", words);
+  });
+
+  test("the audit log has each request once, with its result, its reason and its change", async () => {
+    const [device] = await site.imported(["logged"]);
+    const { plan, title } = await json<PlanSummary>("set", "logged", MTU, "9000", "--comment", "CHG-7");
+    await tenure("set", "logged", MTU, "jumbo", "--comment", "CHG-8");
+    const edit = { action: "device.edit", devices: "logged" };
+    expect(await json("audit", "--search", "chg-7")).toMatchObject([
+      { ...edit, result: "ok", subject: plan, change: plan, title, ticket: "CHG-7" },
+    ]);
+    expect(await json("audit", "--subject", "logged", "--result", "refused")).toMatchObject([
+      { ...edit, code: "Refused", ticket: "CHG-8", detail: expect.stringContaining("jumbo") },
+    ]);
+    expect((await tenure("audit", "--plan", plan)).out).toContain(`${title} (CHG-7)`);
+
+    await device.setNetwork("unreachable");
+    await site.api.post("/drift-checks", { devices: ["logged"] });
+    const checks = () => site.api.get("/audit", { action: "drift.check", subject: "logged" });
+    await eventually("the result", async () => (await checks()).find(({ result }) => result !== "started"));
+    expect(await checks()).toMatchObject([{ result: "failed", detail: expect.stringContaining("failed. logged: ") }]);
   });
 
   test("case 161: set and delete are ordinary plans that leave no service", async () => {

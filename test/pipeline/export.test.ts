@@ -208,9 +208,12 @@ test("a device that cannot be exported stops no other, and a failed read is a wa
   await down.stop();
   await cli.tenure("drift two1");
   expect(await run("--devices two*")).toMatchObject({
-    code: 0,
-    text: expect.stringMatching(/Warning: two1: its file is from .*a later read failed/u),
+    code: 1,
+    text: expect.stringMatching(/2 devices[^]*Warning: two1: its file is from .*a later read failed/u),
   });
+  await cli.ok("device pause two1");
+  expect(await run("--devices two*")).toMatchObject({ code: 0, text: expect.stringContaining("a later read failed") });
+  await cli.ok("device resume two1");
   expect(subjects()).toEqual(["two2: version 1, first read", "two1: version 1, first read"]);
 });
 

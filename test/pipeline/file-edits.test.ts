@@ -34,7 +34,7 @@ test("case 360: the accept plan and the service advise a pull, and the edit of t
   const file = await site.write(
     "net/acme.yaml",
     `kind: BGP\nname: bgp\ntargets: [r1]\nspec: { asn: 1 }\n---
-kind: BGPPeer\nname: acme\ntargets: [r1]\nspec:\n  address: 10.0.0.2\n  peerAs: 2
+kind: BGPPeer\nname: acme\ntargets: [r1]\nallRoutes: true\nspec:\n  address: 10.0.0.2\n  peerAs: 2
   enabled: true
   password: { secretRef: "file:${await site.write("key", "not-for-plans")}" }\n`,
   );
@@ -67,7 +67,7 @@ test("the family reads a value that the document lacks: an entry of an exclusive
   const text = "kind: DNS\nname: s\ntargets: [r1]\nexclusive: true\nspec: { servers: [{ address: 192.0.2.1 }] }\n";
   await site.submit(text, { mode: "record" });
   r1.edit(initialConfigXml.replaceAll("192.0.2.1", "192.0.2.2"));
-  await site.tenure("import", "r1");
+  await site.tenure("import", "r1", "--overwrite-desired");
   expect(await edits(site)).toEqual({
     edits: [{ field: "spec.servers", value: '[{"address":"192.0.2.1"},{"address":"192.0.2.2"}]' }],
     remaining: 0,
@@ -81,7 +81,7 @@ test("a parameter of several targets is offered only when all of them have the v
   await set(site, "r1", mtuPath(), "1400");
   expect(await edits(site)).toBeUndefined();
   r2.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
-  await site.tenure("import", "r2");
+  await site.tenure("import", "r2", "--overwrite-desired");
   expect(await edits(site)).toEqual({ edits: [{ field: "parameters.mtu", value: "1400" }], remaining: 0 });
 });
 

@@ -11,7 +11,11 @@ const POLICY = {
   kind: "approval-policy",
   name: "security",
   author: "may-approve",
-  rules: [{ impact: ["opens-filter"], approvals: 2 }],
+  rules: [
+    { impact: ["opens-filter"], approvals: 2 },
+    { impact: ["no-check"], approvals: 3 },
+    { impact: ["no-check"], devices: ["sw2"], forbid: true },
+  ],
 };
 const folder = mkdtempSync(join(tmpdir(), "tenure-policy-"));
 const policy = join(folder, "approvals.yaml");
@@ -65,6 +69,13 @@ test("a narrower list is disruptive, but does not open", async () => {
   expect(text).toContain("no longer permits udp/53");
   expect(text).toContain("disruptive");
   expect(text).not.toMatch(/opens filter|2 approvals/u);
+});
+
+test("a policy can forbid --no-check, or ask for further approvals", async () => {
+  expect(await cli.ok("load sw1 @ --no-check", edit("no 20"))).toContain("3 approvals");
+  await expect(cli.ok("load sw1,sw2 @ --no-check", edit("no 20"))).rejects.toThrow(
+    "approval policy security forbids a change without the state check on sw2",
+  );
 });
 
 test("a line that is not modelled may open", async () => {

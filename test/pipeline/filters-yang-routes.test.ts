@@ -82,7 +82,8 @@ async function router({ kind = TWO_PHASE, modules = [...LAB_MODULES, RIB_MODULE]
 }
 
 const OPEN = "default-import-policy ACCEPT_ROUTE";
-const CLOSE = "default-export-policy REJECT_ROUTE";
+const REJECT = "default-export-policy REJECT_ROUTE";
+const CLOSE = `${REJECT} --expect-loss ${OURS}`;
 const LOSS = `${ISP} is sent ${OURS} today, and will lose it`;
 const unlisted = (subject, problem) =>
   `could not list the ipv4 routes that ${subject} ${ISP}, so any of them may be affected (${problem})`;
@@ -95,6 +96,11 @@ test.for(ONE_OF_EACH)("$name names the newly accepted and the lost routes of one
   const { warnings } = await router({ kind });
   expect(await warnings(OPEN)).toEqual([`${THEIRS} is rejected from ${ISP} today, and will be accepted`]);
   expect(await warnings(CLOSE)).toEqual([LOSS]);
+});
+
+test("the end of an advertisement is refused until the request states it", async () => {
+  const { warnings } = await router({});
+  await expect(warnings(REJECT)).rejects.toThrow(`would stop advertising ${OURS} to ${ISP}`);
 });
 
 test("the default instance may have any name", async () => {

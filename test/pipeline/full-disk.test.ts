@@ -203,7 +203,7 @@ test("a check that failed at zero bytes is not forgotten in a restart", async ()
 
 test("a restart and a prune work in the reserve, and a prune that does not fit says so", async () => {
   await site.imported(["pruned"]);
-  const prune = `history prune --before ${new Date().toISOString()} --json`;
+  const prune = `history prune --before ${new Date().toISOString()} --yes --json`;
   freeMib = 5;
   const refused = await tenure(prune);
   expect(refused.out + refused.err).toContain("a prune needs");

@@ -92,7 +92,7 @@ it("rolls a change that drops a BGP session back on every device, of every proto
     DEVICE_KINDS.map(({ commitClass }) => (commitClass === "two-phase" ? "rolled-back" : "compensated")).sort(),
   );
   expect((await tenure("plan", "show", plan.plan)).out).toContain(
-    "health check failed: BGP session 192.0.2.2 was established and is active",
+    "health check failed: BGP session 192.0.2.2: established -> active",
   );
   expect(running(devices)).toEqual(before);
   expect((await site.apply(await site.put(service("all", [DESCRIPTION]), BGP_STAYS_UP))).state).toBe("applied");

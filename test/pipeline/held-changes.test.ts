@@ -219,7 +219,7 @@ test("a prune neither ends a hold nor brings back one whose change was sent", as
   uptime.mockReturnValue(os.uptime() + 60 * 86_400);
   onTestFinished(() => uptime.mockRestore());
   onTestFinished(() => void vi.useRealTimers());
-  const prune = () => lab.tenure(0, "history", "prune", "--before", "2999-01-01T00:00:00Z");
+  const prune = () => lab.tenure(0, "history", "prune", "--before", "+30s", "--yes");
   const report = await prune();
   expect(report).toContain(`plan ${held.plan} has a scheduled change`);
   await expectHeldBy(held, later);

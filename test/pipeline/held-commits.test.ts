@@ -9,6 +9,7 @@ import { eventually } from "../support/eventually.ts";
 import { addUsers } from "../support/forge/ci-site.ts";
 import { startMockForge } from "../support/forge/mock-forge.ts";
 import { testFolder } from "../support/graph-bodies.ts";
+import { SMALL_MODULES } from "../../bench/plan/small-modules.ts";
 import { interfaceXml, mtuOn, mtuService, startSite } from "../support/pipeline-site.ts";
 import { setClock, shiftClock } from "../support/shifted-clock.ts";
 
@@ -22,7 +23,7 @@ const mtu = (name, value, port = "eth0", targets = ["r1"]) => ({
 });
 const document = (fields) => ({ [`net/${fields.name}.yaml`]: JSON.stringify(fields) });
 
-async function lab(apply = "after-merge", kind = "github") {
+async function lab(apply = "after-merge", kind = "github", devices = {}) {
   setClock(at(0));
   const forge = await startMockForge(kind);
   const { repository } = forge;
@@ -32,7 +33,7 @@ async function lab(apply = "after-merge", kind = "github") {
   const site = await startSite({ skipsPauses: true, config: { approval: { policy }, repositories } });
   site.atEnd(() => forge.close());
   onTestFinished(() => site.stop().finally(() => shiftClock(0)));
-  const [r1, r2] = await site.imported(["r1", "r2"]);
+  const [r1, r2] = await site.imported(["r1", "r2"], devices);
   const { call, json } = await addUsers(site, { ci: ["operator"], alice: ["operator"], bob: ["approver", "operator"] });
 
   async function job(verb, id, more = {}) {
@@ -408,6 +409,27 @@ test("before the merge, a change that no device has is pending, also after a pus
   await shows(merged.commit.id, "apply", "failure", `plan ${first.plan} has not reached r2`);
 });
 
+test("before the merge, a waiting resource does not keep the pull request from being merged", async () => {
+  const initialConfigXml =
+    '<interfaces xmlns="urn:test:openconfig-interfaces"><interface><name>eth0</name><config><name>eth0</name></config></interface></interfaces>';
+  const { site, open } = await lab("before-merge", "github", { modules: SMALL_MODULES, initialConfigXml });
+  const spec = { name: "eth1", vrf: "red" };
+  const pull = await open(document({ kind: "Interface", name: "port", targets: ["r1"], wait: true, spec }));
+  expect(await jobEnd(site, await pull.apply(), "applied")).toEqual([0, expect.stringContaining("port waits")]);
+  await pull.shows("apply", "success");
+});
+
+test("a late device does not hide a failed save", async () => {
+  const { site, r1, r2, submit, shows, moveTo } = await lab("after-merge", "github", { offer: { startup: "offered" } });
+  const job = await submit(mtu("far", 3000, "eth0", ["r1", "r2"]), `policy: per-device\n${windowAt(3)}`);
+  const action = { kind: "fail", tag: "operation-failed", message: "flash is full" };
+  r1.setFaults([{ id: "full", operation: "save", occurrence: "every", action }]);
+  await r2.setNetwork("unreachable");
+  await moveTo(3);
+  await shows(job.commit.id, "apply", "pending", "is pending on r2; r1: not saved");
+  expect(await jobEnd(site, job, "partial")).toEqual([5, expect.stringMatching(/pending on r2.*r1: not saved/u)]);
+});
+
 test("a superseded commit turns green once later plans have sent all of its change", async () => {
   const { site, forge, r1, r2, json, submit, shows } = await lab();
   r1.setFaults([rejects("edit-config")]);
@@ -415,7 +437,8 @@ test("a superseded commit turns green once later plans have sent all of its chan
   const failed = await submit(mtu("ntp", 9000, "eth0", ["r1", "r2"]));
   r1.setFaults([]);
   await r2.setNetwork("unreachable");
-  const later = await submit(mtu("other", 2000, "eth1"), "policy: per-device");
+  const correction = { "net/ntp.yaml": `${mtu("ntp", 9000, "eth0", ["r1", "r2"])["net/ntp.yaml"]}team: core\n` };
+  const later = await submit({ ...correction, ...mtu("other", 2000, "eth1") }, "policy: per-device");
   expect(await jobEnd(site, later, "partial")).toEqual([0, expect.stringContaining("Not every device has")]);
   await shows(failed.commit.id, "apply", "failure", "is aborted and superseded");
 
@@ -439,7 +462,10 @@ test("a moved window is pending, the advice after a missed one works, and its pl
   const approve = (...more) => json("bob", "plan", "approve", moved.plan, "--digest", moved.digest, ...more);
   const { remedy } = await approve();
   expect(await approve(...remedy.slice(remedy.indexOf("--")).split(" "))).toMatchObject({ state: "held" });
-  expect(await jobEnd(site, held, "held")).toEqual([5, expect.stringContaining(`Plan ${moved.plan} is approved`)]);
+  // Until the job reports again, it is held for its first plan.
+  await expect
+    .poll(() => jobEnd(site, held, "held"))
+    .toEqual([5, expect.stringContaining(`Plan ${moved.plan} is approved`)]);
 
   const { outcome } = await submit(mtu("uplink", 4000), windowAt(7));
   expect(outcome.cautions.join().match(/supersedes plan [\w-]+/gu)).toEqual([`supersedes plan ${moved.plan}`]);

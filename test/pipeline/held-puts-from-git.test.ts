@@ -180,7 +180,7 @@ test("a later commit leaves out one that missed its window, which then needs onl
   expect(mtus()).toEqual([undefined, "3000", "4000"]);
 });
 
-test("a later commit leaves out one whose device was down, and includes a rejected one that it may correct", async () => {
+test("a later commit leaves out one that failed, unless it corrects it", async () => {
   const { first, second, put, mtus } = await nested("failed");
   const missed = await put(1, [9000, 2000, 2000]);
   await first.setNetwork("unreachable");
@@ -190,10 +190,12 @@ test("a later commit leaves out one whose device was down, and includes a reject
   expect((await site.apply(rejected)).state).toBe("aborted");
   second.setFaults([]);
   await first.setNetwork("reachable");
-  const correction = await put(3, [9000, 3000, 4000]);
-  expect(await shown(correction)).toContain("From unapplied commit");
-  await site.apply(correction);
-  expect(mtus()).toEqual(["2000", "3000", "4000"]);
+  const unrelated = await put(3, [9000, 3000, 4000]);
+  expect(await shown(unrelated)).toContain(`whose plan ${rejected.plan} is aborted`);
+  await site.apply(unrelated);
+  expect(mtus()).toEqual(["2000", "2000", "4000"]);
+  await site.apply(await put(4, [9000, 3100, 4000]));
+  expect(mtus()).toEqual(["2000", "3100", "4000"]);
 });
 
 test("a commit that uses a held VLAN waits for it, although the device would accept it", async () => {

@@ -12,7 +12,7 @@ beforeAll(async () => {
 });
 afterAll(() => site.stop());
 
-const prune = (...flags) => cli.tenure(0, "history", "prune", "--before", "2999-01-01T00:00:00Z", ...flags);
+const prune = (...flags) => cli.tenure(0, "history", "prune", "--before", "+30s", "--yes", ...flags);
 const keptFor = async (...flags) => JSON.parse(await prune("--json", ...flags)).keptFor?.map(({ plan }) => plan);
 
 test("a running procedure undrains after a prune, and a stopped one goes back", async () => {

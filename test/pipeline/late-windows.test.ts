@@ -322,7 +322,7 @@ test("a refresh of the partial plan takes a calendar's next window after a faile
   await comeBack(device);
   const second = await refreshOf(plan);
   expect((await site.refusal(decide(second, {}))).code).toBe("held-change");
-  await decide(second, { at: "+1m" });
+  await decide(second, { at: "+1m", until: "+7d" });
   await site.moveTo("2030-09-10");
   expect(writesTo(device)).toEqual([]);
   await site.moveTo("2030-09-14T22:00Z");

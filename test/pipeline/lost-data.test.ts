@@ -1,22 +1,26 @@
 /** A data directory goes back in time, while the devices and the workflows do not. */
-import { cp, rm } from "node:fs/promises";
+import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { restoreBackup } from "../../graph/backup/restore-backup.ts";
 import { realFiles } from "../../graph/disk/files.ts";
+import { noticeLoss } from "../../graph/losses/loss-log.ts";
+import { readApiAccess } from "../../runtime/api/api-access.ts";
+import { dataPaths } from "../../runtime/paths.ts";
 import { fault } from "../faults/cell.ts";
 import { eventually } from "../support/eventually.ts";
+import { testFolder } from "../support/graph-bodies.ts";
 import { interfaceXml, mtuOn, mtuService, startSite, writesTo } from "../support/pipeline-site.ts";
 import { runInProcess } from "../support/run-cli.ts";
 
-async function lab() {
-  const site = await startSite();
+async function lab(names = ["r1", "r2", "r3"], options = {}) {
+  const site = await startSite(options);
   onTestFinished(() => site.stop());
-  const devices = await site.imported(["r1", "r2", "r3"]);
+  const devices = names.length === 0 ? [] : await site.imported(names);
   const at = (...parts) => join(site.folder, ...parts);
-  const replace = async (names, fill) => {
+  const replace = async (folders, fill) => {
     await site.worker().shutDown();
-    for (const name of names) await rm(at(name), { recursive: true, force: true });
+    for (const name of folders) await rm(at(name), { recursive: true, force: true });
     await fill();
     await site.restart();
   };
@@ -36,6 +40,15 @@ async function lab() {
       return (deleted = []) => replace([...names, ...deleted], () => copy("old", ""));
     },
   };
+}
+
+async function rounds(site, task, count) {
+  const { address, token } = (await readApiAccess(site.folder))!;
+  const succeeded = new RegExp(`task="${task}",outcome="ok"\\} (\\d+)`, "u");
+  await eventually(`${count} rounds of ${task}`, async () => {
+    const metrics = await fetch(`${address}/metrics`, { headers: { authorization: `Bearer ${token}` } });
+    return Number(succeeded.exec(await metrics.text())?.[1]) >= count || undefined;
+  });
 }
 
 const outcomesOf = ({ outcomes }) => Object.fromEntries(outcomes.map(({ name, kind }) => [name, kind]));
@@ -150,6 +163,90 @@ test("the devices are checked again when an acceptance is lost", async () => {
   await site.apply(await put(9000, ["r1"]));
   await rewindAgain();
   await tenure("store accept-loss");
-  await site.idle();
-  expect(await syncs()).toEqual(["drift", "in-sync", "in-sync"]);
+  await expect.poll(syncs).toEqual(["drift", "in-sync", "in-sync"]);
+});
+
+test("status says whether there is a backup, and a restored server reads no device until it is resumed", async () => {
+  const { site, devices, tenure, replace } = await lab(["r1"], { config: { drift: { every: "2s" } } });
+  const from = `${site.folder}-backup`;
+  onTestFinished(() => rm(from, { recursive: true }));
+  expect((await tenure("status")).out).toContain("No backup of Tenure's own data is recorded");
+  await tenure(`backup ${from}`);
+  expect((await tenure("status")).out).toContain("last backup of Tenure's own data");
+
+  const options = { from, dataFolder: site.folder, files: realFiles, clock: () => new Date(), actor: "admin1" };
+  await replace(["journal", "graph", "locks"], async () => {
+    await restoreBackup({ ...options, isPaused: true });
+    devices[0].clearRpcs();
+  });
+  await rounds(site, "drift-checks", 4);
+  expect(devices[0].rpcs()).toEqual([]);
+  expect((await site.status()).alerts).toContainEqual(expect.objectContaining({ code: "server-paused" }));
+
+  expect((await tenure("admin store resume")).out).toContain("in service");
+  await eventually("a read", () => devices[0].rpcs()[0]);
+  expect((await site.status()).alerts.map(({ code }) => code)).not.toContain("server-paused");
+});
+
+test("a restored server recovers an open transaction and makes its first backup only when it is resumed", async () => {
+  const [from, directory] = [join(testFolder(), "backup"), testFolder()];
+  const { site, devices, put, tenure, replace } = await lab(["r1"]);
+  const backedUp = async () => (await site.status()).upkeep[0].lastSuccess;
+  const applying = await put(9000, ["r1"]);
+  devices[0].setFaults([fault("lock", { kind: "hold", when: "before" })]);
+  await site.approve(applying);
+  await eventually("the lock", () => devices[0].heldBy("hold") > 0 || undefined);
+  await tenure(`backup ${from}`);
+  devices[0].releaseFault("hold");
+  devices[0].setFaults([]);
+  await site.waitForPlan(applying.plan);
+
+  const options = { from, dataFolder: site.folder, files: realFiles, clock: () => new Date(), actor: "admin1" };
+  await replace(["journal", "graph", "locks"], async () => {
+    await restoreBackup({ ...options, isPaused: true });
+    const { configFile } = dataPaths(site.folder);
+    const upkeep = { backup: { every: "1d", directory, keep: 2 } };
+    await writeFile(configFile, JSON.stringify({ ...JSON.parse(await readFile(configFile, "utf8")), upkeep }));
+    devices[0].clearRpcs();
+  });
+  await rounds(site, "start-recovery", 3);
+  expect([devices[0].rpcs(), await backedUp()]).toEqual([[], undefined]);
+
+  await tenure("admin store resume");
+  expect(outcomesOf(await site.waitForPlan(applying.plan))).toEqual({ r1: "applied" });
+  await eventually("the first backup", backedUp);
+});
+
+test.for([
+  ["restore", undefined],
+  ["restore", true],
+  ["accept-loss", undefined],
+  ["accept-loss", true],
+] as const)("after %s, a revoked token works again only if tokens are kept (%s)", async ([way, keepsTokens]) => {
+  const { site, tenure, snapshot, replace } = await lab([]);
+  await site.api.post("/users", { name: "leaver", roles: ["operator"] });
+  const issue = () => site.api.post<{ id: string; token: string }>("/tokens", { user: "leaver" });
+  const works = async ({ token }) =>
+    (await runInProcess(["whoami"], { TENURE_HOME: site.folder, TENURE_TOKEN: token })).code === 0;
+  const old = await issue();
+  const from = `${site.folder}-backup`;
+  onTestFinished(() => rm(from, { recursive: true }));
+  await tenure(`backup ${from}`);
+  const rewind = await snapshot(["access"]);
+  await tenure(`token revoke ${old.id}`);
+  expect(await works(old)).toBe(false);
+  if (way === "restore") {
+    const options = { from, dataFolder: site.folder, files: realFiles, clock: () => new Date(), actor: "admin1" };
+    await replace(["journal", "graph", "locks", "access"], () => restoreBackup({ ...options, keepsTokens }));
+  } else {
+    await replace([], () => noticeLoss(dataPaths(site.folder), realFiles, ["a failover"]));
+    await rewind();
+    const { out } = await tenure(`store accept-loss${keepsTokens ? " --keep-tokens" : ""}`);
+    expect(out).toContain(keepsTokens ? "repeat their recent revocations" : "tenure token create --user NAME");
+  }
+  expect(await works(old)).toBe(keepsTokens === true);
+  if (!keepsTokens) expect((await tenure("audit --action token.revoke")).out).toContain(`${old.id}, after a loss`);
+  const renewed = await issue();
+  await replace([], () => undefined);
+  expect(await works(renewed)).toBe(true);
 });

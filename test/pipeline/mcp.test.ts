@@ -5,7 +5,6 @@ import { Client, InMemoryTransport } from "@modelcontextprotocol/client";
 import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { createApiClient } from "../../client/api-client.ts";
-import { planPage } from "../../client/mcp/plan-page.ts";
 import { serveAgent } from "../../client/mcp/server.ts";
 import {
   type Site,
@@ -113,7 +112,7 @@ test("no secret reference is read for an agent", async () => {
   expect(existsSync(`${program}.ran`)).toBe(true);
 });
 
-test("device text is data, and secrets are left out even if they are stored in clear text", async () => {
+test("device text is data, and secrets are left out", async () => {
   const contact = 'call "noc"\nat night\u202e';
   const text = 'module box { namespace "urn:box"; prefix b; container box { leaf api-password { type string; } } }';
   await site.imported(["c1"], {
@@ -122,13 +121,15 @@ test("device text is data, and secrets are left out even if they are stored in c
       <management><shared-secret>night-sesame</shared-secret></management></system>
       <box xmlns="urn:box"><api-password>night-sesame</api-password></box>`,
   });
-  const rules = [{ path: "/box/api-password", value: "${params.word}-sesame" }];
-  const parameters = { type: "object", properties: { word: { type: "string" } } };
+  const rules = [{ path: "/box/api-password", value: "${params.word}" }];
+  const parameters = { type: "object", properties: { word: {} } };
   const definition = JSON.stringify({ kind: "definition", name: "literal", version: "1", parameters, rules });
   const service = (word) =>
     `{kind: service, name: box, definition: literal, targets: [c1], parameters: {word: ${word}}}`;
-  await site.submit(`${definition}\n---\n${service("old-sesame")}`, { mode: "record" });
-  expect(await cli("blame", "c1")).toContain("sesame");
+  const word = join(site.folder, "word");
+  writeFileSync(word, "old-sesame", { mode: 0o600 });
+  await site.submit(`${definition}\n---\n${service(`{secretRef: "file:${word}"}`)}`, { mode: "record" });
+  expect(await cli("blame", "c1")).toMatch(/api-password.*secret/u);
   expect((await call("search", { text: "night" })).data.rows).toMatchObject([{ device: "c1", text: contact }]);
   for (const result of [
     await call("explain", { device: "c1" }),
@@ -138,12 +139,14 @@ test("device text is data, and secrets are left out even if they are stored in c
     await call("running", { device: "c1", show: "diff", limit: 200 }),
     await call("running", { device: "c1", show: "diff", from: "desired", limit: 200 }),
     await call("show", { kind: "definition", name: "literal" }),
-    await propose({ kind: "put", documents: service("new-sesame") }),
     await call("list", { kind: "plans" }),
     await call("show", { kind: "service", name: "box" }),
     await call("show", { kind: "device", name: "c1" }),
   ])
     expect(JSON.stringify(result.data)).not.toMatch(/sesame|device-login/u);
+  const refused = JSON.stringify(await propose({ kind: "put", documents: service("new-sesame") }));
+  expect(refused).toContain("a literal is refused");
+  expect(refused).not.toContain("sesame");
 });
 
 test.each([undefined, "a1", "*1"])("a page of the plans of %s has the total of all pages", async (device) => {
@@ -151,8 +154,6 @@ test.each([undefined, "a1", "*1"])("a page of the plans of %s has the total of a
   const expected = { offset: 1, total: all.length, rows: [{ plan: all[1].plan }] };
   const page = { offset: 1, limit: 1 };
   expect((await call("list", { kind: "plans", devices: device, ...page })).data).toMatchObject(expected);
-  const olderServer = { call: (route, request) => api.call(route.replace("plan-count", "absent"), request) };
-  expect((await planPage(olderServer, device, page)).data).toMatchObject(expected);
 });
 
 test("results say what was not read, checked or shown", async () => {
@@ -194,6 +195,14 @@ test("an agent reads versions, audits the last read, and proposes a fix that wai
   const found = await call("query", { devices: "b1", path: mtuPath(), running: true });
   expect(found.data.rows).toMatchObject([{ value: 9100, owners: ["fix-big-b1"] }]);
   expect((await call("search", { text: "9100", running: true })).data.total).toBe(1);
+});
+
+test("an agent gives each device its own text in one plan", async () => {
+  await site.imported(["end1", "end2"]);
+  const mtu = (value) => `interfaces: {interface: [{name: eth0, mtu: ${value}}]}`;
+  const also = [{ devices: "end2", configuration: mtu(9014) }];
+  const { data } = await propose({ kind: "load", devices: "end1", configuration: mtu(9000), also });
+  expect(JSON.stringify(data.rows)).toMatch(/end1.*9000.*end2.*9014/u);
 });
 
 test("the command serves the tools on standard input and output", async () => {

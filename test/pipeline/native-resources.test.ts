@@ -73,7 +73,7 @@ test("the order of terms that a resource only adds to is reported as drift, and 
   );
   expect(await cli.tenure("drift r1")).toMatchObject({ out: expect.stringContaining("mark") });
   expect(await cli.ok(put)).toContain("To correct own");
-  await cli.ok("import r1");
+  await cli.ok("import r1 --overwrite-desired");
   expect(await cli.ok("service show own")).toContain("--repair own");
   await cli.apply(`${put} --repair own`);
   expect(device.configXml("running")).toBe(ordered);

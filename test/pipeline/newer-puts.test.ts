@@ -83,13 +83,13 @@ test("a repair or a changed file replaces it with a warning", async () => {
   expect(mtu()).toBe("4000");
 });
 
-test("a request that does not say what to repair replaces it", async () => {
+test("a request for the directory keeps it, unless it asks for a repair", async () => {
   const { lab, service, putAlone, mtu } = await directory("c");
   await putAlone(service(3000));
   const files = [{ name: "port.yaml", directory: lab.path, text: JSON.stringify(service(2000)) }];
-  await site.apply(
-    await site.planOf(await site.api.post("/services", { mode: "plan", files, directories: [lab.path] })),
-  );
+  const put = (more) => site.api.post("/services", { mode: "plan", files, directories: [lab.path], ...more });
+  expect(await site.planOf(await put({}))).toMatchObject({ operations: 0 });
+  await site.apply(await site.planOf(await put({ repair: true })));
   expect(mtu()).toBe("2000");
 });
 
@@ -187,7 +187,7 @@ test("a changed secret does not bring a newer vendor document along", async () =
   const common = { targets: ["vendor2"], providerConfigRef: "site" };
   const peer = { address: "10.0.0.2", peerAs: 2, password: { secretRef: `file:${key}` } };
   await lab.write("bgp.yaml", config("underlay"), { ...common, kind: "BGP", name: "bgp", spec: { asn: 1 } });
-  await lab.write("peer.yaml", { ...common, kind: "BGPPeer", name: "peer", spec: peer });
+  await lab.write("peer.yaml", { ...common, kind: "BGPPeer", name: "peer", allRoutes: true, spec: peer });
   await lab.put();
   await putAlone(config("overlay"));
   await writeFile(key, "second-secret");

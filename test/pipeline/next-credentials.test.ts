@@ -112,7 +112,7 @@ describe("on an IOS shell", () => {
     expect(await attention()).toContain("NotSaved");
     await cli.ok("device resolve kept --force");
     await cli.ok(`device set kept --credentials ${next}`);
-    await cli.ok("import kept");
+    await cli.ok("import kept --overwrite-desired");
     expect(await cli.ok("plan create --device kept --direction enforce")).toMatch(/no changes/iu);
     expect(await attention()).toEqual(["NotSaved"]);
     await cli.ok("device save kept");
@@ -157,7 +157,7 @@ describe("on a YANG device", () => {
         prefix,
         [good.name, bad.name],
         [
-          { path: "/box:box/user[name='admin']/word", value: "new-word" },
+          { path: "/box:box/user[name='admin']/word", value: { secretRef: `file:${privateFile("word", "new-word")}` } },
           { path: "/box:box/user[name='admin']/zone", value: "written after the password" },
         ],
       );
@@ -182,7 +182,8 @@ describe("on a YANG device", () => {
     device.setFaults([
       { id: "hold", operation: "read", occurrence: "every", while: word, action: { kind: "hold", when: "before" } },
     ]);
-    const plan = await site.put(linesService("restarted", "restarted", [word]), {
+    const value = { secretRef: `file:${privateFile("word", word.value)}` };
+    const plan = await site.put(linesService("restarted", "restarted", [{ ...word, value }]), {
       managementPath: "allow",
       nextCredentials: next,
     });

@@ -123,6 +123,23 @@ test("a device that was down catches up without a request", async () => {
   expect(bodies(chats.mattermost).filter((each) => each.text.includes("applied: Jumbo frames, c2"))).toEqual([]);
 });
 
+test("a pending change that a later revision replaces is announced with that revision", async () => {
+  const down = ([, device]) => device.setNetwork("unreachable");
+  const { plan } = await jumbo(["x1", "x2"], { policy: "per-device" }, down);
+  await approve(plan, { carry: true });
+  await event(plan, "plan.failed");
+  const announced = join(site.folder, "access", "announced.jsonl");
+  await eventually(
+    "a look at the partial plan",
+    () => readFileSync(announced, "utf8").includes(plan.plan) || undefined,
+  );
+  const { revision } = JSON.parse(await cli.ok(["set", "x2", mtuPath(), "1400", "--record", "--json"]));
+  const { data } = await event(plan, "plan.failed", 1);
+  const cause = `it is no longer needed on x2: revision ${revision} replaced it`;
+  expect(data).toMatchObject({ reason: "dropped", status: "cancelled", cause });
+  expect((await inChat("mattermost", plan, 3))[2].text).toContain("cancelled");
+});
+
 test("a device that returns with another value asks for approval", async () => {
   const down = ([, device]) => device.setNetwork("unreachable");
   const { devices, plan } = await jumbo(["d1", "d2"], { policy: "per-device" }, down);

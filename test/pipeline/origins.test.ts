@@ -247,7 +247,7 @@ test("without a forge: a service is listed exactly while it differs from its fil
   await rm(join(site.folder, "access", "origin-files.jsonl"));
   await site.restart();
   await becomes("net", "changed");
-  await cli.tenure(0, "history", "prune", "--before", new Date().toISOString());
+  await cli.tenure(0, "history", "prune", "--before", new Date().toISOString(), "--yes");
   expect(await origin("net")).toMatchObject({ changedServices: [{ name: "n" }], unknown: [] });
 
   await site.submitted(await putCommit("net", service("n", 2500, "n1"), { mode: "record", repair: true }));

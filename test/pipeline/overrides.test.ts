@@ -61,7 +61,7 @@ test("an import and a recorded deletion name the file and their author", async (
   const { site, r1 } = await withJumbo();
   r1.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
   const line = "jumbo becomes inconsistent (net/core/ports.yaml)";
-  expect(await site.tenure("import", "r1")).toContain(line);
+  expect(await site.tenure("import", "r1", "--overwrite-desired")).toContain(line);
   expect(await site.tenure("delete", "r2", mtuPath(), "--record", "--comment", "unused")).toContain(line);
   expect((await site.service("jumbo")).overrides).toMatchObject([
     { device: "r2", kind: "record", author: "anna", comment: "unused" },
@@ -109,7 +109,7 @@ test("status cuts a long list; a secret stays redacted; a dependency is no overr
   r1.edit(
     '<system xmlns="urn:tenure:demo:system"><contact>noc</contact><management><shared-secret>new-password</shared-secret></management></system>',
   );
-  await site.tenure("import", "r1");
+  await site.tenure("import", "r1", "--overwrite-desired");
   const { overrides, overrideCount = 0 } = await site.status();
   expect([overrides?.length, (await site.service("many")).overrides?.length]).toEqual([20, overrideCount]);
   expect(await site.tenure("status")).toContain(`and ${overrideCount - 20} more\n`);

@@ -99,7 +99,7 @@ test("each needs a state to compare, unless the procedure says otherwise", async
 test("a failed check on the first device leaves the second untouched, also when it is continued", async () => {
   const [, second] = await routers("a1", "a2");
   const steps = [{ name: "as", set: { path: `${BGP}/global/config/as`, value: 64999 } }, CHECK];
-  const plan = await lab.create({ each: ["a1", "a2"], steps });
+  const plan = await lab.create({ each: ["a1", "a2"], steps }, {}, "--no-check");
   for (const ended of [await site.apply(plan), await lab.resume(plan)]) {
     expect([ended.state, statesOf(ended), writesTo(second)]).toEqual(["partial", "done,failed", []]);
     expect(ended.reason).toMatch(/a1: BGP session 192\.0\.2\.2: established -> /u);
@@ -113,14 +113,18 @@ test("a check expects what a step in effect predicts, and nothing of a reverted 
   await routers("b1", "b2");
   const shut = { name: "drain", set: { device: "b1", path: `${PORT}/config/enabled`, value: false } };
   const steps = [shut, { ...CHECK, except: ["bgp"] }, UNDRAIN, { ...CHECK, settle: "30s", witnesses: ["b2"] }];
-  const ended = await site.apply(await lab.create({ steps }));
+  const ended = await site.apply(await lab.create({ steps }, {}, "--no-check"));
   expect([ended.state, ended.reason]).toEqual(["applied", undefined]);
   expect(ended.procedure.report).toContain("State of b2: no difference in interfaces, BGP");
 });
 
 test("a check before the undrain does not blame the change for what the drain took down, also in a revert", async () => {
   await routers("d1", "d2");
-  const shut = { name: "drain", set: { device: "d1", path: `${PORT}/config/enabled`, value: false } };
+  const shut = {
+    name: "drain",
+    set: { device: "d1", path: `${PORT}/config/enabled`, value: false },
+    expectLoss: ["192.0.2.2"],
+  };
   const describe = { set: { device: "d1", path: `${PORT}/config/description`, value: "new" } };
   const check = { ...CHECK, witnesses: ["d2"] };
   const plan = await lab.untilPause({ steps: [shut, describe, check, CONFIRM, UNDRAIN, { ...check, settle: "30s" }] });
@@ -136,7 +140,7 @@ test("a way back that fails its check names the loss, and the command that undra
   const peer = `${BGP}/neighbors/neighbor[neighbor-address='192.0.2.9']`;
   const addPeer = { set: { device: "m1", path: `${peer}/config/peer-as`, value: 9 } };
   const plan = await lab.untilPause({ onFailure: "revert", steps: [describe, addPeer, CONFIRM, CHECK, UNDRAIN] });
-  await site.apply(await lab.plan(`set m2 ${PORT}/config/enabled false`));
+  await site.apply(await lab.plan(`set m2 ${PORT}/config/enabled false --no-check`));
   const stopped = await lab.resume(plan);
   const command = `tenure plan continue ${plan.plan} --back`;
   expect(stopped.reasons.slice(1)).toMatchObject([
@@ -183,7 +187,7 @@ test("the way back drains a device again although a partner has lost its session
     set: { path: `${BGP}/neighbors/neighbor[neighbor-address='192.0.2.9']/config/peer-as`, value: 9 },
   };
   const plan = await lab.untilPause({ each: ["l1", "l3"], steps: [describe, secondPeer, UNDRAIN, CONFIRM, CHECK] });
-  await site.apply(await lab.plan(`set l4 ${PORT}/config/enabled false`));
+  await site.apply(await lab.plan(`set l4 ${PORT}/config/enabled false --no-check`));
   expect((await lab.resume(plan, { back: true })).state).toBe("aborted");
   expect(first.configXml("running")).not.toContain("192.0.2.9");
 });

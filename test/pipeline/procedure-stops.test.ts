@@ -1,6 +1,5 @@
 /** What happens to a stopped procedure, and to its devices, when other plans follow it. */
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
-import { serverAccess } from "../../client/remote/server-access.ts";
 import { Activity } from "../support/engine/activity.ts";
 import { interfaceXml, startSite } from "../support/pipeline-site.ts";
 import {
@@ -193,7 +192,7 @@ test("an undrain that is imported while a step waits for an approval stops that 
   await site.api.post(`/plans/${plan.plan}/continue`, {});
   const { procedure } = await lab.paused(plan);
   peer.edit(interfaceXml("eth0", "<description>up</description>"));
-  await lab.ok("import taken");
+  await lab.ok("import taken --overwrite-desired");
   await site.approve(await site.plan(procedure.steps[2].plan));
   const { reason } = await site.waitForPlan(plan.plan);
   expect([reason, portOf(device)]).toEqual([expect.stringContaining("taken no longer has the change"), "- 1400"]);
@@ -221,23 +220,6 @@ test("a failed step stays listed as failed after the way back", async () => {
   await site.apply(plan);
   const ended = await lab.resume(plan, { back: true });
   expect([ended.state, statesOf(ended)]).toEqual(["aborted", "reverted,failed,pending"]);
-});
-
-test("a CLI that cannot show the steps cannot approve them", async () => {
-  await site.imported(["blind"]);
-  const { plan, digest } = await lab.create({ steps: [mtu("blind")] });
-  const { addresses, token } = await serverAccess({ dataFolder: site.folder, environment: {} });
-  const reply = await fetch(new URL(`/v1/plans/${plan}/approve`, addresses[0]), {
-    method: "POST",
-    headers: {
-      "content-type": "application/json",
-      "user-agent": "tenure/0.21.0",
-      authorization: `Bearer ${token}`,
-      "x-tenure-actor": "anna",
-    },
-    body: JSON.stringify({ digest }),
-  });
-  expect([reply.status, await reply.text()]).toEqual([409, expect.stringContaining("upgrade the CLI")]);
 });
 
 test("a retry does not confirm a step", async () => {

@@ -4,18 +4,18 @@ import { openForge } from "../../server/base/forges/open-forge.ts";
 import { eventually } from "../support/eventually.ts";
 import { addUsers } from "../support/forge/ci-site.ts";
 import { startMockForge } from "../support/forge/mock-forge.ts";
-import { mtuOn, mtuService, startSite } from "../support/pipeline-site.ts";
+import { interfaceXml, mtuOn, mtuService, startSite } from "../support/pipeline-site.ts";
 
 const SATURDAY = "window: { from: 2090-01-07 22:00, until: 2090-01-08 02:00, zone: Europe/Berlin }";
 const iso = (time) => new Date(time).toISOString();
 const ends = (state) => ({ outcome: { state } });
 
-async function lab(kind, settings = {}) {
+async function lab(kind, settings = {}, devices = {}) {
   const forge = await startMockForge(kind);
   const site = await startSite({ config: { repositories: [{ ...forge.settings, pollEvery: 0.2, ...settings }] } });
   site.atEnd(() => forge.close());
   onTestFinished(() => site.stop());
-  const [r1, r2] = await site.imported(["r1", "r2"]);
+  const [r1, r2] = await site.imported(["r1", "r2"], devices);
   const { call, json, run } = await addUsers(site, { ci: ["operator"], alice: ["operator"], bob: ["approver"] });
   const ancestors = [await openForge(forge.settings).branchHead("main")];
   async function open(mtu, terms) {
@@ -171,4 +171,27 @@ test("before the merge, an open window applies at once, and other terms withdraw
   const second = await reviewed(await open(2100, `window: { from: ${iso(Date.now())}, until: 2090-01-08T02:00Z }`));
   expect(await second.apply()).toMatchObject(ends("applied"));
   expect(mtuOn(r1)).toBe("2100");
+});
+
+test("a merged change is a success only once it is saved", async () => {
+  const { r1, open, run } = await lab("github", {}, { offer: { startup: "offered" } });
+  const pull = await reviewed(await open(2000));
+  const action = { kind: "fail", tag: "operation-failed", message: "flash is full" };
+  r1.setFaults([{ id: "full", operation: "save", occurrence: "every", action }]);
+  await pull.merge();
+  await pull.shows("apply", "pending", "is pending: r1: not saved");
+  r1.setFaults([]);
+  expect(await run("alice", ["device", "save", "r1"])).toMatchObject({ code: 0 });
+  await pull.shows("apply", "success", "is applied");
+});
+
+test("a review approves the save of the drift that its comment showed, and of no other", async () => {
+  const { r1, r2, open } = await lab("github", {}, { offer: { startup: "offered" } });
+  r1.edit(interfaceXml("eth1", "<description>shown</description>"));
+  const pull = await reviewed(await open(2000));
+  expect(await pull.comment()).toContain("also saves the out-of-band changes");
+  r2.edit(interfaceXml("eth1", "<description>later</description>"));
+  await pull.merge();
+  await pull.shows("apply", "failure", "r2: not saved");
+  expect([r1.state().saved, r2.state().saved]).toEqual([true, false]);
 });

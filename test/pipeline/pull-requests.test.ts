@@ -150,7 +150,7 @@ test("case 365: the statuses follow consent, pauses, drift and revisions, but no
 
 test("cases 363 and 364: later commits supersede a plan, and each commit needs a reviewer of its own", async () => {
   const { r1, open, json, repeat } = await lab();
-  const bystander = await open("carol", file("other", 2000, ["r2"]));
+  const bystander = await open("carol", file("core", 2500, ["r2"]));
   r1.setFaults([rejects("edit-config")]);
   const failed = await (await open("alice", file("core", 2000))).merge();
   r1.setFaults([]);
@@ -226,6 +226,20 @@ test("a pull request that was applied holds its origin until it is reverted, and
   await byHand(undo.outcome);
   expect([mtuOn(r1), mtuOn(r2)]).toEqual(["2000", "2000"]);
   expect((await open("bob", file("core", 5000))).preview.state).toBe("planned");
+});
+
+test("the audit log has each job once, with the result of its planning", async () => {
+  const { open, json } = await lab();
+  const { plan } = await (await open("alice", file("core", 2000))).merge();
+  await (await open("alice", file("core", 1))).merge();
+  const refused = { result: "refused", code: "Refused", detail: expect.stringContaining("mtu") };
+  const entries = await json("carol", "audit", "--action", "ci.");
+  expect(entries.toSorted((a, b) => a.id - b.id)).toMatchObject([
+    { action: "ci.plan", result: "ok" },
+    { action: "ci.apply", result: "ok", change: plan, services: "core", devices: "r1" },
+    { action: "ci.plan", ...refused },
+    { action: "ci.apply", ...refused },
+  ]);
 });
 
 test("a review does not cover a later commit whose job was skipped", async () => {

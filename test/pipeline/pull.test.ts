@@ -431,6 +431,19 @@ test("load --into edits the files and no device, and a put then makes the change
   await net.tenure(2, "load", "g1", file, "--into", net.path, "--record");
 });
 
+test("load --into gives each device its own file", async () => {
+  const net = await Network.adopted("own", ["own1", "own2"]);
+  const pairs = ["own1", "own2"].flatMap((device, index) => {
+    const file = join(site.folder, `${device}.cfg`);
+    writeFileSync(file, `vlan ${90 + index}\n name end${index}\n`);
+    return [device, file];
+  });
+  await net.tenure(0, "load", ...pairs, "--into", net.path);
+  await net.put("--origin", "net/own");
+  const goals = await Promise.all([site.goal("own1"), site.goal("own2")]);
+  expect(goals.map((goal) => goal.match(/\bend\d/gu))).toEqual([["end0"], ["end1"]]);
+});
+
 test("load --into names a line that equals desired state but contradicts an edit of the files", async () => {
   const net = await Network.adopted("l", ["l1"]);
   const file = join(site.folder, "l.cfg");

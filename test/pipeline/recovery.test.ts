@@ -34,6 +34,21 @@ const condition = async (device: string, type: string) =>
 const put = (targets: readonly string[], options = {}, mtu = 9000) =>
   site.put(mtuService({ name: targets[0]!, definition: `mtu-${targets[0]!}`, mtu, targets }), options);
 
+test("a waiting plan does not call a device quarantined while another plan writes to it", async () => {
+  const [device] = await site.imported(["busy"]);
+  const waiting = JSON.parse((await tenure("set", "busy", mtuPath("eth1"), "1400", "--json")).out) as { plan: string };
+  const planned = await put(["busy"]);
+  device.setFaults([fault("commit", { kind: "hold", when: "after" }, { occurrence: 1 })]);
+  await site.approve(planned);
+  await held(device);
+  const shown = await tenure("plan", "show", waiting.plan);
+  const preview = await tenure("set", "busy", mtuPath("eth1"), "1300", "--preview");
+  device.releaseFault("hold");
+  expect([shown.code, preview.code]).toEqual([0, 0]);
+  expect(JSON.stringify([shown, preview])).not.toMatch(/quarantined|device resolve/u);
+  expect(await site.waitForPlan(planned.plan)).toMatchObject({ state: "applied" });
+});
+
 describe.concurrent("nothing is committed", () => {
   test("on a device that is paused after the write began", async () => {
     const [device] = await site.imported(["b1"]);

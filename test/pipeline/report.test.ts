@@ -48,7 +48,7 @@ test("a change, out-of-band edits, a restore, an enforcing plan and accepted dri
   expect(between.gaps).toMatchObject([{ code: "found-later" }]);
   const text = await lab.ok("changes a* --since 1h");
   expect(text).toMatch(
-    /a1, a2 +Jumbo +CHG-1 +operator1 +alice +applied\n[^]*: 3 applied, 3 out of band, 1 accepted\./u,
+    /a1, a2 +Jumbo +CHG-1 +operator1 +alice \(unverified\) +applied\n[^]*: 3 applied, 3 out of band, 1 accepted\./u,
   );
   expect(text).not.toContain("Incomplete");
   expect(await unfinished("a*")).toEqual([]);

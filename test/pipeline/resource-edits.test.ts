@@ -88,11 +88,13 @@ test("an edit that has to wait still deletes its items when it proceeds", async 
   );
   const { lab, write } = await labWith("waits", vlans, trunk);
   const port = (ids: number[]): Promise<void> =>
-    write("Interface", { name: "xe-0/0/1", switchport: { mode: "trunk", vlans: ids } });
+    write("Interface", { name: "xe-0/0/1", switchport: { mode: "trunk", vlans: ids } }, { wait: true });
   await port([10, 11]);
   await lab.put("--adopt");
   await port([10, 30]);
-  expect((await lab.put()).operations).toBe(0);
+  const { plan, digest, operations } = await lab.plan("service", "put", lab.path, "--prune");
+  expect(operations).toBe(0);
+  await lab.tenure(5, "plan", "approve", plan, "--digest", digest);
   await write("VLAN", { id: 30 });
   await lab.put();
   const rows = await lab.tenure(0, "query", "waits", "--kind", "Interface", "--json");
@@ -347,7 +349,7 @@ test("a newer model family waits for a refresh, and a missing guard for a repair
   const peer = { address: "192.0.2.9", peerAs: 64501, exportPolicy: "out" };
   await write("BGP", { asn: 64500 });
   await write("RoutingPolicy", { name: "out", statements: [{ name: 10, action: "accept" }] });
-  await write("BGPPeer", peer);
+  await write("BGPPeer", peer, { allRoutes: true });
   await lab.put();
   upgrade();
   expect(await lab.tenure(0, "service", "put", lab.path)).toContain("No changes");
@@ -358,7 +360,7 @@ test("a newer model family waits for a refresh, and a missing guard for a repair
   const neighbor = "/configuration/protocols/bgp/group[name=tenure-external]/neighbor[name=192.0.2.9]";
   await lab.apply("delete", "upgraded", `${neighbor}/export[.=tenure-guard-default]`);
   for (const description of ["one", "two"]) {
-    await write("BGPPeer", { ...peer, description });
+    await write("BGPPeer", { ...peer, description }, { allRoutes: true });
     expect((await lab.put()).text).toContain("applies to the whole routing table");
     expect(device.configXml("running")).not.toContain("<export>tenure-guard");
   }

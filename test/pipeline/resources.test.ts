@@ -6,6 +6,7 @@ import { stringify } from "yaml";
 import { SMALL_MODULES } from "../../bench/plan/small-modules.ts";
 import type { PlanSummary } from "../../contract/api/plans/views.ts";
 import type { Simulator } from "../../simulator/simulator.ts";
+import { commandLine } from "../support/cli/lab.ts";
 import { eventually } from "../support/eventually.ts";
 import { MainJob } from "../support/families/main-job.ts";
 import { type Site, startSite } from "../support/pipeline-site.ts";
@@ -53,20 +54,40 @@ test("a terminal error is a condition of the refusal, and nothing is stored", as
 });
 
 test("a missing VRF is a condition that clears when a put or an edit creates the VRF", async () => {
-  const port = resource("Interface", "port", { name: "eth1", vrf: "red", ipv4: ["10.0.0.1/24"] }, { targets: ["r*"] });
+  const port = resource(
+    "Interface",
+    "port",
+    { name: "eth1", vrf: "red", ipv4: ["10.0.0.1/24"] },
+    { targets: ["r*"], wait: true },
+  );
   const file = join(site.folder, "port.yaml");
+  await writeFile(file, yaml({ ...port, wait: undefined }));
+  const refused = await commandLine(site).tenure(`service put ${file}`);
+  expect(refused).toMatchObject({
+    code: 1,
+    text: expect.stringMatching(
+      /\nerror: \S+, spec.vrf: on r1, r2: .*VRF red is not configured \[FailedPrecondition\]\n {2}try: .*wait: true.*\n$/u,
+    ),
+  });
   await writeFile(file, yaml(port));
   expect(await job.tenure("service", "put", file, "--preview")).toContain("Service port is waiting\n");
   const waiting = await site.put(yaml(port));
   expect(await job.tenure("plan", "show", waiting.plan)).toContain("service port waits and changes nothing on r1, r2");
-  await job.approve(waiting);
+  const approval = await commandLine(site).tenure(`plan approve ${waiting.plan} --digest ${waiting.digest}`);
+  expect(approval).toMatchObject({
+    code: 5,
+    text: expect.stringMatching(/is pending: r1: service port waits.*VRF red/u),
+  });
+  const statusOf = async ({ plan }: { plan: string }) => (await site.plan(plan)).change?.status;
   expect(await job.tenure("service", "show", "port")).toMatch(
     /FailedPrecondition .*:7:8, spec.vrf: on r1: .*VRF red is not configured/u,
   );
   expect(await job.tenure("status")).toContain("waiting services: port");
   expect(await desired("r1")).not.toContain("eth1");
 
-  await job.approve(await site.put(yaml(resource("VRF", "red", { name: "red" }))));
+  const vrf = await site.put(yaml(resource("VRF", "red", { name: "red" })));
+  await job.approve(vrf);
+  expect([await statusOf(waiting), await statusOf(vrf)]).toEqual(["pending", "applied"]);
   expect(await desired("r1")).toContain("10.0.0.1");
   expect((await site.service("port")).waiting).toMatchObject([{ device: "r2", terminal: false }]);
 
@@ -77,8 +98,35 @@ test("a missing VRF is a condition that clears when a put or an edit creates the
   );
   expect(retried.message).toContain(await approveWaitingPlan());
   expect((await site.service("port")).waiting).toEqual([]);
+  expect(await statusOf(waiting)).toBe("applied");
   for (const name of ["r1", "r2"]) expect(await desired(name)).toContain("10.0.0.1");
   await job.tenure("drift", "--all");
+});
+
+test("a change is cancelled if its waiting service is removed or reverted", async () => {
+  const put = (name: string, spec: object) => site.put(yaml(resource("Interface", name, spec, { wait: true })));
+  const changeOf = async ({ plan }: { plan: string }) => (await site.plan(plan)).change;
+  const created = await put("gone", { name: "eth5", vrf: "green" });
+  await site.apply(created);
+  await job.tenure("service", "remove", "gone");
+  await approveWaitingPlan();
+  expect(await changeOf(created)).toMatchObject({
+    status: "cancelled",
+    reason: "r1: service gone was removed while it waited",
+  });
+
+  const first = await put("undone", { name: "eth6", mtu: 1400 });
+  await site.apply(first);
+  const edited = await put("undone", { name: "eth6", mtu: 1400, vrf: "green" });
+  await site.apply(edited);
+  await job.tenure("plan", "revert", edited.plan);
+  await approveWaitingPlan();
+  expect([await changeOf(first), await changeOf(edited)]).toMatchObject([
+    { status: "applied" },
+    { status: "cancelled" },
+  ]);
+  await job.tenure("service", "remove", "undone");
+  await approveWaitingPlan();
 });
 
 test("a stored vendor document applies through the device, and a password stays secret", async () => {
@@ -89,11 +137,16 @@ test("a stored vendor document applies through the device, and a password stays 
     { mode: "record" },
   );
   await job.tenure("device", "set", "r1", "--provider-config", "site");
-  const peer = resource("BGPPeer", "peer", {
-    address: "10.0.0.2",
-    peerAs: 2,
-    password: { secretRef: `file:${secret}` },
-  });
+  const peer = resource(
+    "BGPPeer",
+    "peer",
+    {
+      address: "10.0.0.2",
+      peerAs: 2,
+      password: { secretRef: `file:${secret}` },
+    },
+    { allRoutes: true },
+  );
   const plan = await site.put(yaml(peer, resource("BGP", "bgp", { asn: 1 })));
   await job.tenure("plan", "show", plan.plan);
   await job.approve(plan);
@@ -114,7 +167,9 @@ test("case 232: resources become outdated, are refreshed in one plan and are exp
   const reasons = async (name: string) => (await site.service(name)).outdated?.map(({ message }) => message);
   const text = `kind: Interface\nname: lo\ntargets: [role=leaf]\nspec: { name: eth7, mtu: 0x600 }\n---\n`;
   await job.tenure("device", "set", "r1", "--label", "role=leaf");
-  await job.approve(await site.put(text + yaml(resource("Interface", "late", { name: "eth8", vrf: "blue" }))));
+  await site.apply(
+    await site.put(text + yaml(resource("Interface", "late", { name: "eth8", vrf: "blue" }, { wait: true }))),
+  );
   await job.tenure("device", "set", "r2", "--label", "role=leaf");
   expect(await reasons("lo")).toEqual(["targeted but not covered: r2"]);
   expect(await reasons("port")).toEqual(["the choice of providerConfig changed on r1"]);
@@ -136,7 +191,7 @@ test("case 232: resources become outdated, are refreshed in one plan and are exp
 });
 
 test("an agent's waiting resource continues in a marked plan, not in the put that meets its precondition", async () => {
-  const documents = yaml(resource("Interface", "proposed", { name: "eth9", vrf: "green" }));
+  const documents = yaml(resource("Interface", "proposed", { name: "eth9", vrf: "green" }, { wait: true }));
   await site.apply(await site.planOf(await site.api.post("/agent-plans", { change: { kind: "put", documents } })));
   await site.apply(await site.put(yaml(resource("VRF", "green", { name: "green" }))));
   expect(await site.plan(await approveWaitingPlan())).toMatchObject({ agent: "unnamed", devices: ["r1"] });

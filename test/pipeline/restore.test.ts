@@ -205,7 +205,7 @@ test.for([["junos", rootPassword], ...(process.env["TENURE_TEST_LONG"] ? [["srli
     const { device, edit } = await vendorDevice(vendor, vendor, password("hash-a"));
     for (const noticed of ["drift", "import"]) {
       await edit(password(`hash-${noticed}`));
-      await cli.tenure(`${noticed} ${vendor}`);
+      await cli.tenure(`${noticed} ${vendor}${noticed === "import" ? " --overwrite-desired" : ""}`);
       const plan = await cli.plan(`device restore ${vendor} --version 1`);
       expect(await cli.ok(`plan show ${plan.plan}`)).not.toContain("hash-");
       await site.apply(plan);
@@ -236,7 +236,7 @@ test("a restore names the nodes that are deactivated in the version or on the de
 
   inactive = "a";
   await edit("set snmp contact lab");
-  await cli.ok("import j2");
+  await cli.ok("import j2 --overwrite-desired");
   expect(await restore(1)).toMatch(/Desired, but not active on the device: .*user a/u);
   expect(device.configXml("running")).toContain("<contact>noc</contact>");
   expect((await site.show("j2")).sync.kind).toBe("drift");

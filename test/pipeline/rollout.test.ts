@@ -115,7 +115,7 @@ test("all-or-nothing plans take stored lists too", async () => {
   expect(having(4000)).toEqual(NAMES);
 
   for (const each of devices) each.edit(interfaceXml("eth1", "<mtu>1234</mtu>"));
-  expect((await site.apply(await planBy("plan create --direction accept"))).state).toBe("applied");
+  expect((await site.apply(await planBy("plan create --all --direction accept"))).state).toBe("applied");
   expect(await site.goal("r23")).toContain("1234");
 });
 

@@ -163,7 +163,7 @@ test("a rule's set lines are judged and fixed, in desired state and on the devic
   const lines = "set interfaces ge-* mtu 9000\ndelete snmp contact\ndelete snmp location";
   await cli.ok("service put @ --record", `kind: compliance\nname: base\ndevices: j5\nlines: ${JSON.stringify(lines)}`);
   expect((await cli.tenure("compliance --rule base")).text).toContain("set interfaces ge-0/0/2 mtu 9000");
-  await cli.apply("compliance --fix base");
+  await cli.apply("compliance --fix base --desired");
   const fixed = await running();
   expect(fixed.split("\n").filter((line) => /mtu|snmp/u.test(line))).toEqual([
     "set interfaces ge-0/0/1 mtu 9000",
@@ -174,7 +174,7 @@ test("a rule's set lines are judged and fixed, in desired state and on the devic
     <interfaces xmlns="http://yang.juniper.net/junos-qfx/conf/interfaces"><interface><name>ge-0/0/1</name><mtu>1500</mtu></interface></interfaces>
     <snmp xmlns="http://yang.juniper.net/junos-qfx/conf/snmp"><location>x</location></snmp></configuration>`);
   await cli.tenure("drift j5");
-  await cli.ok("compliance --rule base");
+  expect((await cli.tenure("compliance --rule base")).code).toBe(3);
   await cli.apply("compliance --fix base --running");
   expect(await running()).toBe(fixed);
 });
@@ -209,4 +209,49 @@ test("discover reads a backup, and names the line that it leaves out", async () 
   );
   expect(run.text).toContain("unknown keyword typo: not in the device's YANG modules (line 5)");
   expect(run.out).toMatch(/^RoutingPolicy +1 /mu);
+});
+
+test("a changed SNMP community is drift, also after a plan, until an import accepts it", async () => {
+  const { simulator } = await device(
+    "snmp1",
+    "junos",
+    `${START}set snmp community first-word authorization read-only\n`,
+  );
+  await cli.ok("drift snmp1");
+  simulator.edit(`<configuration xmlns="http://yang.juniper.net/junos-qfx/conf/root">
+    <snmp xmlns="http://yang.juniper.net/junos-qfx/conf/snmp">
+    <community><name>second-word</name><authorization>read-write</authorization></community></snmp></configuration>`);
+  const { code, text } = await cli.tenure("drift snmp1");
+  expect(code).toBe(3);
+  expect(text).toMatch(/changed out of band: configuration snmp community[^]*tenure import snmp1/u);
+  expect(text).not.toMatch(/(first|second)-word/u);
+  await cli.apply("load snmp1 @", "set snmp location lab\n");
+  expect((await site.show("snmp1")).sync.kind).toBe("drift");
+  expect((await cli.tenure("drift snmp1")).code).toBe(3);
+  expect(await cli.tenure("import snmp1")).toMatchObject({
+    code: 3,
+    text: expect.stringContaining("changed out of band: configuration snmp community"),
+  });
+  await cli.ok("import snmp1 --overwrite-desired");
+  await cli.ok("drift snmp1");
+});
+
+const COMMUNITY = `<configuration xmlns="http://yang.juniper.net/junos-qfx/conf/root">
+  <snmp xmlns="http://yang.juniper.net/junos-qfx/conf/snmp"><community><name>new-word</name></community></snmp>
+  </configuration>`;
+
+test("an SNMP community that appears between planning and apply is not accepted", async () => {
+  const { simulator } = await device("snmp2", "junos", START);
+  const plan = await cli.plan("load snmp2 @", "set snmp location lab\n");
+  simulator.edit(COMMUNITY);
+  await site.apply(plan);
+  expect((await site.show("snmp2")).sync.kind).toBe("drift");
+  expect((await cli.tenure("drift snmp2")).code).toBe(3);
+});
+
+test("planning ends the sync of a device with a new SNMP community", async () => {
+  const { simulator } = await device("snmp3", "junos", START);
+  simulator.edit(COMMUNITY);
+  await cli.plan("load snmp3 @", "set snmp location lab\n");
+  expect((await site.show("snmp3")).sync.kind).toBe("drift");
 });

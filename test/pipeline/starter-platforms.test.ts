@@ -61,6 +61,7 @@ test.for(MODEL_DRIVEN)("%s over %s is adopted, pulled and changed in its file", 
     credentials: site.credentials,
     options: [
       ...(protocol === "netconf" ? [] : tlsOptions(site, protocol, device.tls.ca)),
+      ...(protocol === "gnmi" ? ["--no-save"] : []),
       ...(servesModules ? [] : yangOption(site, family)),
     ],
     paste: { path: description },

@@ -50,17 +50,44 @@ async function routers(names, kinds = []) {
 const applied = async (line) => site.apply(await cli.plan(line));
 const shown = ({ plan }) => cli.ok(`plan show ${plan}`);
 
-it("reports a disruptive plan by default, marks what it predicts, and undoes nothing", async () => {
-  await routers(["a1", "a2"]);
+it("checks a change by default unless it is inert, and says so if the check is turned off", async () => {
+  const [device] = await routers(["a1", "a2"]);
+  device.clearRpcs();
   expect((await applied(`set a1 ${DESCRIPTION}`)).outcomes[0].state).toBeUndefined();
-  const plan = await applied(`set a1 ${PORT}/config/enabled false`);
-  expect(plan.state).toBe("applied");
-  const text = await shown(plan);
-  expect(text).toContain("expected: interface eth0: up -> down");
-  expect(text).toMatch(/lost: BGP session 192\.0\.2\.2: established -> /u);
-  expect(text).toContain(
-    "not compared: prefixes received, prefixes sent, OSPF, IS-IS, LLDP, routes (no supported state model)",
+  expect(device.rpcs().filter(({ operation, role }) => operation === "get" && role !== "discover")).toEqual([]);
+  const shut = `set a1 ${PORT}/config/enabled false`;
+  expect(await shown(await cli.plan(`${shut} --expect-loss eth0`))).toContain("Expected loss: interface eth0");
+  const plan = await applied(`set a1 ${WRONG_AS} --settle 0s`);
+  expect(plan.state).toBe("aborted");
+  expect(await shown(plan)).toMatch(
+    /lost: BGP session 192\.0\.2\.2: established -> [^]*--expect-loss: 192\.0\.2\.2[^]*after the undo: back as before/u,
   );
+  const unchecked = await applied(`${shut} --no-check`);
+  expect([unchecked.state, unchecked.outcomes[0].state]).toEqual(["applied", undefined]);
+  expect(await shown(unchecked)).toContain("Not checked after the write (--no-check)");
+  expect((await cli.tenure(`${shut} --no-check --check bgp`)).text).toContain("either --check or --no-check");
+});
+
+it("never undoes a revert by default", async () => {
+  await routers(["v1", "v2"]);
+  await applied(`set v1 ${WRONG_AS} --no-check`);
+  const repair = await applied(`set v1 ${BGP}/global/config/as 1`);
+  expect(repair.outcomes[0].state[0].changes).toMatchObject([{ table: "bgp", after: "established" }]);
+  expect((await applied(`plan revert ${repair.plan}`)).state).toBe("applied");
+});
+
+it("waits by default for the hold time of a session that the change could cut", async () => {
+  await routers(["w1", "w2"], [{ ...TWO_PHASE, simulator: { ...TWO_PHASE.simulator, stateDelayMs: 3_000 } }]);
+  expect((await applied(`set w1 ${WRONG_AS} --settle 0s`)).reason).toContain("BGP session 192.0.2.2: established -> ");
+});
+
+it("names a device that the default check cannot read before the write, and applies the change", async () => {
+  const [device] = await routers(["u1", "u2"]);
+  const plan = await cli.plan(`set u1 ${WRONG_AS}`);
+  const action = { kind: "fail", tag: "access-denied", message: "no state for you" };
+  device.setFaults([{ id: "denied", operation: "get", occurrence: "every", action }]);
+  expect((await site.apply(plan)).state).toBe("applied");
+  expect(await shown(plan)).toMatch(/state: not checked \(.*no state for you/u);
 });
 
 it("gives an agent the reads of a plan, a snapshot and their differences", async () => {
@@ -74,7 +101,7 @@ it("gives an agent the reads of a plan, a snapshot and their differences", async
 
   const { data: taken } = await call("state", { devices: ["m2"] });
   expect(taken.rows).toContainEqual({ device: "m2", table: "bgp", key: "192.0.2.1", value: "established" });
-  const plan = await applied(`set m1 ${WRONG_AS} --report-state ${AT_ONCE}`);
+  const plan = await applied(`set m1 ${WRONG_AS} --no-check --report-state ${AT_ONCE}`);
   const lost = { table: "bgp", before: "established", verdict: "loss" };
   const now = await call("state", { devices: ["m2"], since: taken.snapshot });
   expect(now.data.rows).toMatchObject([{ device: "m2", key: "192.0.2.1", ...lost }]);
@@ -113,12 +140,36 @@ it("undoes what only a witness loses, and a retry compares with the first attemp
   expect(own.changes).toMatchObject([{ table: "bgp", verdict: "expected" }]);
 
   // The session is now down before the retry, which a new read would take for the normal state.
-  await applied(`set c2 ${WRONG_AS}`);
+  await applied(`set c2 ${WRONG_AS} --no-check`);
   await cli.tenure(`plan retry ${plan.plan}`);
   const retried = await site.plan(plan.plan);
   expect(retried.state).toBe("aborted");
-  expect(retried.outcomes[0].state.map(({ before }) => before)).toEqual([own.before, witness.before]);
+  const compared = retried.outcomes[0].state.filter(({ undone }) => !undone);
+  expect(compared.map(({ before }) => before)).toEqual([own.before, witness.before]);
+  expect(await shown(retried)).toMatch(/witness c2 after the undo: not back\s+BGP session 192\.0\.2\.1/u);
   expect(retried.outcomes[0].state[1].after).not.toBe(witness.after);
+});
+
+it("applies a loss that the request states, which is part of the digest", async () => {
+  await routers(["x1", "x2"]);
+  const line = `set x1 ${WRONG_AS} --check state,bgp --witness x2 ${AT_ONCE} --expect-loss 192.0.2.2`;
+  const half = await cli.plan(line);
+  expect(await shown(half)).toContain("Expected loss: 192.0.2.2, with the prefixes that have no other source.");
+  expect((await site.apply(half)).reason).toContain("witness x2: BGP session 192.0.2.1");
+  const whole = await cli.plan(`${line},192.0.2.1`);
+  expect(whole.digest).not.toBe(half.digest);
+  expect((await site.apply(whole)).state).toBe("applied");
+  expect((await cli.tenure(`${line},10.0.0.0/33`)).text).toContain('invalid --expect-loss "10.0.0.0/33"');
+});
+
+it("compares each retry of a BGP check with the state before the first attempt", async () => {
+  await routers(["y1", "y2"]);
+  const plan = await applied(`set y1 ${WRONG_AS} --check bgp ${AT_ONCE}`);
+  await applied(`set y2 ${PORT}/config/enabled false --no-check`);
+  for (const _ of [1, 2]) {
+    await cli.tenure(`plan retry ${plan.plan}`);
+    expect((await site.plan(plan.plan)).reason).toContain("BGP session 192.0.2.2: established -> active");
+  }
 });
 
 it("stops a checked plan before the write if a witness is unreadable, and only reports that otherwise", async () => {
@@ -136,6 +187,42 @@ it("stops a checked plan before the write if a witness is unreadable, and only r
   expect((await cli.tenure(`set d1 ${WRONG_AS} --witness nobody`)).text).toContain(
     "witness nobody: there is no such device",
   );
+});
+
+const WRITTEN = { while: { path: `/openconfig-interfaces:${PORT.slice(1)}/config/description`, value: "uplink" } };
+
+// A neighbor's first login is before the write, and each read of it tries twice.
+it.for([
+  ["a neighbor misses one read", 1, "login", [2, 3], "applied"],
+  ["a neighbor misses three reads", 1, "login", [2, 3, 4, 5, 6, 7], "aborted"],
+  ["the changed device misses one login", 0, "login", [2], "applied"],
+  ["the changed device ends one read", 0, "get", [2], "applied"],
+])("reads again after the settling time if %s", async ([, index, operation, occurrences, state]) => {
+  const names = [1, 2].map((number) => `blink-${operation}${occurrences.length}-${number}`);
+  const devices = await routers(names);
+  const plan = await cli.plan(`set ${names[0]} ${DESCRIPTION} --check state --witness ${names[1]} ${AT_ONCE}`);
+  const drop = (occurrence) =>
+    fault(
+      operation,
+      { kind: "drop-session", when: "before" },
+      { id: `drop${occurrence}`, occurrence, ...(index === 0 && WRITTEN) },
+    );
+  devices[index].setFaults(occurrences.map(drop));
+  expect((await site.apply(plan)).state).toBe(state);
+});
+
+it.for([
+  ["two reads", [2, 3], "applied"],
+  ["three reads", [2, 3, 4], "aborted"],
+])("a BGP check alone counts failed reads too: %s", async ([, occurrences, state]) => {
+  const names = [1, 2].map((number) => `alone${occurrences.length}-${number}`);
+  const [device] = await routers(names);
+  const plan = await cli.plan(`set ${names[0]} ${DESCRIPTION} --check bgp ${AT_ONCE}`);
+  const action = { kind: "drop-session", when: "before" };
+  device.setFaults(
+    occurrences.map((occurrence) => fault("login", action, { id: `d${occurrence}`, occurrence, ...WRITTEN })),
+  );
+  expect((await site.apply(plan)).state).toBe(state);
 });
 
 it("compares again after the wait of a rollout, and stops it at a loss", async () => {
@@ -187,10 +274,12 @@ it("compares again between late devices, and stops them at a loss", async () => 
 });
 
 it.for([
-  ["--report-state", 30, "applied"],
-  ["--check state", 120, "partial"],
-])("with %s, a rollout waits at most %i s for a device after its wait", async ([option, seconds, state]) => {
-  const prefix = `slow${seconds}-`;
+  ["--report-state", 30, 1, "applied", /batch wait: not compared\s+not compared: .*\(it did not answer in time\)/u],
+  ["--check state", 120, 2, "applied", /batch wait: no difference/u],
+  ["--check state", 120, 3, "partial", /batch wait: not compared\s+not compared: .*\(it did not answer in time\)/u],
+])("with %s, a device gets %i s for each read after a rollout's wait; if it misses %i, the plan is %s", async (row) => {
+  const [option, seconds, missed, state, text] = row;
+  const prefix = `slow${missed}-`;
   const [first] = await routers([`${prefix}1`, `${prefix}2`]);
   const made = await cli.plan(
     `set ${prefix}* ${DESCRIPTION} --policy per-device --canary 1 --batch-wait 10m ${option} ${AT_ONCE}`,
@@ -198,16 +287,22 @@ it.for([
   await site.approve(made);
   await site.planWhen(made.plan, ({ outcomes }) => outcomes.length > 0);
   await site.idle();
-  first.setFaults([fault("get", { kind: "hold", when: "before" })]);
   onTestFinished(() => shiftClock(0));
-  shiftClock(601_000);
-  site.fireDueTimers();
-  await eventually("the read", () => first.heldBy("hold") > 0 || undefined);
-  shiftClock(601_000 + seconds * 1000);
-  site.fireDueTimers();
+  let shiftMs = 0;
+  const pass = (ms) => {
+    shiftClock((shiftMs += ms));
+    site.fireDueTimers();
+  };
+  const holds = Array.from({ length: missed }, (_, at) => ({ id: `hold${at}`, occurrence: at + 1 }));
+  first.setFaults(holds.map((each) => fault("get", { kind: "hold", when: "before" }, each)));
+  pass(601_000);
+  for (const { id } of holds) {
+    await eventually("the read", () => first.heldBy(id) > 0 || undefined);
+    pass(seconds * 1000);
+  }
   const plan = await site.planWhen(made.plan, (each) => each.state !== "applying");
   expect(plan.state).toBe(state);
-  expect(await shown(plan)).toMatch(/batch wait: not compared\s+not compared: .*\(it did not answer in time\)/u);
+  expect(await shown(plan)).toMatch(text);
 });
 
 it("takes and compares snapshots, and never takes an unread device for unchanged", async () => {
@@ -233,7 +328,7 @@ it("keeps both reads of a plan through a prune and a restore, and drops those of
   await routers(["k1", "k2"]);
   const start = new Date().toISOString();
   const { snapshot } = JSON.parse(await cli.ok("state snapshot --devices k1 --json"));
-  const plan = await applied(`set k1 ${WRONG_AS} --witness k2 ${AT_ONCE}`);
+  const plan = await applied(`set k1 ${WRONG_AS} --no-check --witness k2 ${AT_ONCE}`);
   const text = await shown(plan);
   const expectReads = async () => {
     expect(await shown(plan)).toBe(text);
@@ -246,7 +341,7 @@ it("keeps both reads of a plan through a prune and a restore, and drops those of
   // A prune keeps all young documents.
   const documents = join(site.folder, "documents");
   for (const name of await readdir(documents, { recursive: true })) await utimes(join(documents, name), 0, 0);
-  await cli.ok(["history", "prune", "--before", start]);
+  await cli.ok(["history", "prune", "--before", start, "--yes"]);
   await expectReads();
   expect((await cli.tenure(`state diff ${snapshot}`)).text).toContain("no longer kept");
 

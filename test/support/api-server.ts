@@ -17,10 +17,13 @@ import type {
 } from "../../runtime/temporal/temporal-port.ts";
 import type { ServerOptions } from "../../server/inventory/server-context.ts";
 import { createRegistry } from "../../worker/providers.ts";
+import type { ApprovalSignal, ApproveArgs } from "../../contract/messages.ts";
 import { testFolder } from "./graph-bodies.ts";
 import { type CliOutcome, runInProcess } from "./run-cli.ts";
 import { type RequestContext, requestContext } from "../../server/inventory/request-context.ts";
 import { Tasks } from "../../server/base/tasks.ts";
+
+export const PAYLOAD_KEY = { key: Buffer.alloc(32, 7).toString("base64"), since: 0 };
 
 /** Remembers what it was asked; the test says how workflows stand and what updates are answered. */
 export class PlayedTemporal implements TemporalPort {
@@ -46,6 +49,9 @@ export class PlayedTemporal implements TemporalPort {
   async update(request: UpdateRequest): Promise<UpdateAnswer> {
     this.updates.push(request);
     return this.answer(request);
+  }
+  approvalSignal(_id: string, { digest, approver, hold }: ApproveArgs): ApprovalSignal {
+    return { digest, approver, hold, proof: "played" };
   }
   query({ id }: { readonly id: string }): Promise<unknown> {
     return Promise.resolve(this.queries.get(id));
@@ -121,7 +127,7 @@ export async function openTestApi(options: TestApiOptions = {}): Promise<TestApi
     { store, registry: createRegistry(), approval, ...(timeZone && { timeZone }) },
     { temporal, tasks: new Tasks(logger), ...(transactionLimit && { transactionLimit }) },
   );
-  const served = await serveApi({ context, logger, ...options });
+  const served = await serveApi({ context, logger, payloadKey: PAYLOAD_KEY, ...options });
   onTestFinished(async () => {
     await served.close();
     await store.close();

@@ -2,6 +2,7 @@
 import { workflowId } from "../../contract/workflows.ts";
 import { withClient } from "../../runtime/temporal/with-client.ts";
 import { PATIENCE_MS, eventually } from "./eventually.ts";
+import { codecOf } from "./keyed-client.ts";
 import { startSite } from "./pipeline-site.ts";
 import { ETH0, procedureLab } from "./procedure-lab.ts";
 
@@ -20,7 +21,7 @@ export async function withChangeRuns(use): Promise<void> {
       await eventually("a failed attempt", hasFailed);
       await late.setNetwork("reachable");
       await handle.result();
-      await use(client, { "deliver-change-late-device": id });
+      await use(client, { "deliver-change-late-device": id }, codecOf(site.folder));
     };
     await withClient({ address: site.temporal.address }, record, PATIENCE_MS);
   } finally {

@@ -94,10 +94,22 @@ export async function startSite(options: Omit<WorldOptions, "devices"> = {}): Pr
       const view = await api.get<RunView<T>>(`/runs/${kind}/${encodeURIComponent(id.join("/"))}`, { wait: 10 });
       return view.kind === "running" ? undefined : view;
     });
-  const add: Site["add"] = async (settings) =>
-    runView(await api.post<StartedDevice>("/devices", { credentials, hostKey: { kind: "accept-new" }, ...settings }));
+  const add: Site["add"] = async (settings) => {
+    // gNMI cannot save, so its devices take changes only with this statement.
+    const defaults = {
+      credentials,
+      hostKey: { kind: "accept-new" },
+      ...(settings["provider"] === "gnmi" && { save: false }),
+    };
+    return runView(await api.post<StartedDevice>("/devices", { ...defaults, ...settings }));
+  };
   const importOf: Site["importOf"] = async (...devices) => {
-    const started = await api.post<StartedRun>("/imports", { mode: "record", empty: "refuse", devices });
+    const started = await api.post<StartedRun>("/imports", {
+      mode: "record",
+      empty: "refuse",
+      desired: "overwrite",
+      devices,
+    });
     return (await world.run<ImportDevicesResult>(started)).outcomes;
   };
   const submitted: Site["submitted"] = ({ submission }) =>

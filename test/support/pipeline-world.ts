@@ -135,8 +135,10 @@ async function assemble(
   const folder = await mkdtemp(join(tmpdir(), "tenure-world-"));
   closers.push(() => rm(folder, { recursive: true, force: true }));
   const { transaction = { confirmWindow: 60, reserve: 10 }, config = {} } = options;
+  // Tests count the requests of devices.
+  const drift = { every: "off" };
   // JSON is YAML.
-  await writeFile(dataPaths(folder).configFile, JSON.stringify({ transaction, ...config }));
+  await writeFile(dataPaths(folder).configFile, JSON.stringify({ transaction, drift, ...config }));
   const modules = await demoModules();
   const devices = await Promise.all(
     options.devices.map((each) =>
@@ -214,6 +216,7 @@ async function assemble(
         await api.post<StartedRun>("/imports", {
           mode: "record",
           empty: "refuse",
+          desired: "overwrite",
           ...(names === undefined ? {} : { devices: names }),
         }),
       ),

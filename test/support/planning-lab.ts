@@ -28,7 +28,8 @@ import type { Provider } from "../../providers/capability.ts";
 import { type ConfigRead, configRead } from "../../providers/read.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { ProviderRegistry } from "../../providers/registry.ts";
-import type { ServerClient } from "../../runtime/api/server-client.ts";
+import { type ServerClient, ServerError } from "../../runtime/api/server-client.ts";
+import { isStoreError } from "../../graph/store-error.ts";
 import { openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { testFolder } from "./graph-bodies.ts";
 import { valueOf } from "./results.ts";
@@ -70,6 +71,7 @@ interface Shown {
   read: ReadDevice;
   scope?: Pick<ConfigRead, "unmanaged" | "warnings">;
   profile: DeviceProfile;
+  modules: readonly YangSource[];
 }
 
 export class PlanningLab {
@@ -102,7 +104,7 @@ export class PlanningLab {
     const login = join(folder, "login.json");
     writeFileSync(login, JSON.stringify({ username: "u", password: "p" }), { mode: 0o600 });
     const store = await openStore({ dataFolder: join(folder, "data"), reserveBytes: 0 });
-    const shown = { read, profile: labProfile(options) };
+    const shown = { read, profile: labProfile(options), modules: options.modules };
     const registry = new ProviderRegistry();
     registry.register(memoryProvider(options, shown));
     const { validationPolicy } = options;
@@ -164,6 +166,15 @@ export class PlanningLab {
     this.#shown.profile = { ...this.#shown.profile, ...fields };
   }
 
+  /** As after a software upgrade of the device and `tenure device set`. */
+  async changeModules(modules: readonly YangSource[]): Promise<void> {
+    this.#shown.modules = modules;
+    const device = await this.#run(() => this.#graph.deviceReference({ device: DEVICE }));
+    const contact = await this.#run(() => this.#devices.contactDevice({ device, modules: undefined }));
+    const request = { submission: this.#id("set"), modules: undefined, actor: "ada", named: undefined };
+    await this.#run(() => this.#graph.recordDevice({ ...request, device: contact.device, profile: contact.profile }));
+  }
+
   async drift(): Promise<DriftOutcome> {
     const target = await this.#run(() => this.#graph.planTarget({ device: DEVICE, proposal: undefined }));
     return this.#run(() => this.#devices.checkDriftOf({ target }));
@@ -186,10 +197,15 @@ export class PlanningLab {
     );
   }
 
-  async import(mode: "record" | "preview" = "record"): Promise<ImportOutcome> {
+  /** `drift` says whether out-of-band changes become desired state, as with `--overwrite-desired`, or are only listed. */
+  async import(
+    mode: "record" | "preview" = "record",
+    drift: "overwrite" | "list" = "overwrite",
+  ): Promise<ImportOutcome> {
     const device = await this.#run(() => this.#graph.deviceReference({ device: DEVICE }));
     const { observation } = await this.#run(() => this.#devices.observeDevice({ device, preview: mode === "preview" }));
-    const request = { device: DEVICE, observation, actor: "ada", mode, empty: "allow" } as const;
+    const desired = drift === "overwrite" ? drift : undefined;
+    const request = { device: DEVICE, observation, actor: "ada", mode, empty: "allow", desired } as const;
     const outcome = await this.#run(() =>
       this.#graph.importObservation({ submission: this.#id("import"), ...request }),
     );
@@ -284,15 +300,17 @@ function labProfile(options: LabOptions): DeviceProfile {
 
 function memoryProvider(options: LabOptions, shown: Shown): Provider {
   const basicMode = options.basicMode ?? "explicit";
-  const texts = new Map(options.modules.map(({ text }) => [outlineModule(text)?.name, text]));
+  const texts = () => new Map(shown.modules.map(({ text }) => [outlineModule(text)?.name, text]));
   const connection = {
     target: "memory",
     address: "192.0.2.1",
-    announcement: options.modules.map(({ name }) => name),
+    get announcement() {
+      return shown.modules.map(({ name }) => name);
+    },
     close: () => Promise.resolve(),
     listModules: () =>
-      Promise.resolve({ modules: [...texts.keys()].map((name) => ({ name, role: "implement", features: [] })) }),
-    fetchModule: ({ name }: { readonly name: string }) => Promise.resolve(texts.get(name)),
+      Promise.resolve({ modules: [...texts().keys()].map((name) => ({ name, role: "implement", features: [] })) }),
+    fetchModule: ({ name }: { readonly name: string }) => Promise.resolve(texts().get(name)),
     readConfig: (schema: Schema): Promise<ConfigRead> =>
       Promise.resolve({
         ...configRead(ok(shown.read(schema, shown.profile)), {
@@ -330,7 +348,10 @@ function ownerOf(store: GraphStore): ServerClient {
     report: nobody,
     putCiphertext: (name, ciphertext) =>
       store.sealedDocuments.put({ ...name, kind: "sealed", type: "string" }, ciphertext),
-    getCiphertext: (name) => store.sealedDocuments.get({ ...name, kind: "sealed", type: "string" }),
+    getCiphertext: (name) =>
+      store.sealedDocuments.get({ ...name, kind: "sealed", type: "string" }).catch((error: unknown) => {
+        throw isStoreError(error, "document-missing") ? new ServerError(String(error), 404, error) : error;
+      }),
     recordBehaviour: nobody,
     recordRead: () => Promise.resolve(),
     concurrentChanges: () => Promise.resolve([]),

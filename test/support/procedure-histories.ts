@@ -3,21 +3,29 @@ import type { Client } from "@temporalio/client";
 import type { PlanDetail } from "../../contract/api/plans/views.ts";
 import { workflowId } from "../../contract/workflows.ts";
 import { SimulatedNetwork } from "../../simulator/operational/network.ts";
+import type { PayloadCodec } from "../../runtime/temporal/payloads/payload-codec.ts";
 import { withClient } from "../../runtime/temporal/with-client.ts";
 import { PATIENCE_MS } from "./eventually.ts";
 import { PORT, ROUTER_MODULES, routerXml } from "./health/routers.ts";
+import { codecOf } from "./keyed-client.ts";
 import { type Site, interfaceXml, startSite } from "./pipeline-site.ts";
 import { CONFIRM, UNDRAIN, drain, mtu, procedureLab } from "./procedure-lab.ts";
 
 /** By the name of its history, the id of a workflow. */
 type Runs = Readonly<Record<string, string>>;
 
-export async function withProcedureRuns(use: (client: Client, runs: Runs) => Promise<void>): Promise<void> {
+export async function withProcedureRuns(
+  use: (client: Client, runs: Runs, codec: PayloadCodec) => Promise<void>,
+): Promise<void> {
   const site = await startSite({ engine: "temporal" });
   try {
     for (const record of [applied, cancelled]) {
       const runs = await record(site);
-      await withClient({ address: site.temporal.address }, (client) => use(client, runs), PATIENCE_MS);
+      await withClient(
+        { address: site.temporal.address },
+        (client) => use(client, runs, codecOf(site.folder)),
+        PATIENCE_MS,
+      );
     }
   } finally {
     await site.stop();

@@ -1,5 +1,4 @@
 /** The seed and the size of every randomised test. */
-import { readFileSync } from "node:fs";
 
 /**
  * Tests take every n-th fault cell or FRR line, from an offset that the seed gives. Minor releases have consecutive
@@ -10,8 +9,8 @@ export function seedOfRelease(version: string): number {
   return 10_007 * major + minor + 101 * patch;
 }
 
-const { version } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8"));
-const DEFAULT_SEED = seedOfRelease(version);
+/** Raised when a release is made, before its run of all tests. */
+const DEFAULT_SEED = seedOfRelease("0.30.0");
 
 /** `npm test -- --seed N` sets TENURE_SEED. A suite's own variable takes precedence. */
 export function testSeed(variable: string = "TENURE_SEED"): number {

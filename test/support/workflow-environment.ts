@@ -20,6 +20,7 @@ import { World } from "./workflow-world.ts";
 import { withBatches } from "../../activities/run-batch.ts";
 import { admitAll } from "./identity/admit-all.ts";
 import type { WatchActivities } from "../../contract/workflows/drift-watch.ts";
+import { PATIENCE_MS } from "./eventually.ts";
 
 Runtime.install({
   shutdownSignals: [],
@@ -153,9 +154,9 @@ export type PlanHandle = WorkflowHandle<(input: PlanAndApplyInput) => Promise<Pl
 
 /** Polls; rejects after 20 s. Usable in concurrent tests, of which `expect.poll` knows only one. */
 export async function until(what: string, condition: () => boolean | Promise<boolean>): Promise<void> {
-  const end = Date.now() + 20_000;
+  const end = Date.now() + PATIENCE_MS;
   while (!(await condition())) {
-    if (Date.now() > end) throw new Error(`not within 20 s: ${what}`);
+    if (Date.now() > end) throw new Error(`not in time: ${what}`);
     await setTimeout(30);
   }
 }

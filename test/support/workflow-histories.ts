@@ -22,6 +22,8 @@ import { deviceIds, scheduleOf } from "./workflow-fleet.ts";
 import { type WaitScript, closedFor } from "./workflow-waits.ts";
 import { CALENDAR_SIGNAL } from "../../contract/activities/calendar.ts";
 import { ANY_TIME } from "../../plan/approval/approval-window.ts";
+import type { PayloadCodec } from "../../runtime/temporal/payloads/payload-codec.ts";
+import { decryptedHistory } from "./decrypted-history.ts";
 import { withChangeRuns } from "./change-histories.ts";
 
 const folder = join(import.meta.dirname, "..", "replay");
@@ -67,7 +69,11 @@ export async function recordHistories(): Promise<void> {
 }
 
 /** `runs` has the workflow id of each history. */
-async function writeMissing(client: Client, runs: Readonly<Record<string, string>>): Promise<void> {
+async function writeMissing(
+  client: Client,
+  runs: Readonly<Record<string, string>>,
+  codec?: PayloadCodec,
+): Promise<void> {
   for (const [name, workflowId] of Object.entries(runs)) {
     if (existsSync(join(folder, `${name}.json`))) continue;
     const handle = client.workflow.getHandle(workflowId);
@@ -77,7 +83,10 @@ async function writeMissing(client: Client, runs: Readonly<Record<string, string
     const history = name.endsWith(FIRST_RUN)
       ? await client.workflow.getHandle(workflowId, firstRun).fetchHistory()
       : last;
-    await writeFile(join(folder, `${name}.json`), anonymous(historyToJSON(history)));
+    await writeFile(
+      join(folder, `${name}.json`),
+      anonymous(historyToJSON(codec ? decryptedHistory(codec, workflowId, history) : history)),
+    );
   }
 }
 

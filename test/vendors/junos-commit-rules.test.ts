@@ -13,7 +13,7 @@ import { JUNOS_PLATFORMS } from "./junos-platforms.ts";
 
 const example = (path: string): string => readFileSync(new URL(`../../examples/${path}`, import.meta.url), "utf8");
 const evpnFabric = example("evpn/fabric.yaml");
-/** A lab has no pools. */
+/** With the first value of each pool. */
 const tenant = example("evpn/tenant.yaml")
   .replaceAll('allocate("tenant-vnis", "routed")', "10000")
   .replaceAll('allocate("tenant-vnis")', "10001")

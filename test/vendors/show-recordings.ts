@@ -107,6 +107,7 @@ export const EVIDENCE: Readonly<Record<string, Readonly<Record<string, Recording
         `show bgp vrf {vrf} ${family} unicast neighbors {peer} prefix-counts`,
       ]),
     ]),
+    ...servedIn("frr-filter-routes", ["show bgp vrf {vrf} ipv4 unicast"]),
   },
 };
 
@@ -132,6 +133,10 @@ export const WITHOUT_EVIDENCE: Readonly<Record<string, readonly string[]>> = {
     "show bgp ipv6 unicast neighbors {peer}",
     "show bgp vpnv4 unicast vrf {vrf} neighbors {peer}",
     "show bgp vpnv6 unicast vrf {vrf} neighbors {peer}",
+    "show bgp ipv4 unicast",
+    "show bgp ipv6 unicast",
+    "show bgp vpnv4 unicast vrf {vrf}",
+    "show bgp vpnv6 unicast vrf {vrf}",
   ],
   "arista-eos-cli": [
     "show bgp neighbors vrf all",
@@ -149,6 +154,12 @@ export const WITHOUT_EVIDENCE: Readonly<Record<string, readonly string[]>> = {
     "show ipv6 bgp peers {peer} received-routes vrf {vrf}",
     "show ip bgp summary vrf {vrf}",
     "show ipv6 bgp summary vrf {vrf}",
+    "show ip bgp vrf {vrf}",
+    "show ipv6 bgp vrf {vrf}",
   ],
-  frr: ["show ipv6 route vrf {vrf} {address}", "show bgp vrf {vrf} ipv6 unicast {prefix}"],
+  frr: [
+    "show ipv6 route vrf {vrf} {address}",
+    "show bgp vrf {vrf} ipv6 unicast {prefix}",
+    "show bgp vrf {vrf} ipv6 unicast",
+  ],
 };

@@ -53,10 +53,11 @@ export async function addOptions(vendor: VendorDevice, world: World): Promise<re
   return [...(await endpointOptions(vendor, world)), ...yang];
 }
 
-async function endpointOptions({ provider }: VendorDevice, world: World): Promise<readonly string[]> {
+async function endpointOptions({ provider, notSaved }: VendorDevice, world: World): Promise<readonly string[]> {
   const device = world.device("r1");
   if (provider === undefined) return sshOptions(device);
   const ca = join(world.folder, "ca.pem");
   await writeFile(ca, device.tls.ca);
-  return ["--provider", provider, "--address", `${device.host}:${String(device.ports[provider])}`, "--tls-ca", ca];
+  const address = `${device.host}:${String(device.ports[provider])}`;
+  return ["--provider", provider, "--address", address, "--tls-ca", ca, ...(notSaved ? ["--no-save"] : [])];
 }

@@ -66,7 +66,7 @@ test("a new server does not move those whose order was not stored", async () => 
 
 test("after an import, a rollback to a revision with guessed orders moves no server", async () => {
   await approve(await run(`load r3 ${join(folder, "server.cfg")}`));
-  await run("import r3");
+  await run("import r3 --overwrite-desired");
   // Revisions 5 to 7 move the three switches to the present dialects.
   for (const revision of [4, 7])
     expect(changesIn(await run(`rollback --to ${revision} --device r3`))).toEqual([

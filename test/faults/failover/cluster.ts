@@ -81,17 +81,20 @@ export class Cluster {
     };
     const ports = (await fixedPorts(4)).map(String);
     for (const name of ["a", "b"]) await this.#addServer(name, shared, ports.pop()!, ports.pop()!);
-    const TENURE_URL = this.servers.map(({ url }) => url).join(",");
     const [first, second] = this.servers as [Server, Server];
     await this.startServer(first);
     await this.#ready(first.name);
     await sql(this.database, WRITE_LOG);
     await this.startServer(second);
-    this.#client = { TENURE_HOME: first.home };
-    await this.tenure("user add admin1 --role admin --role operator --role approver");
-    const { token } = await this.tenure<{ token: string }>("token create --user admin1");
-    this.#client = { TENURE_URL, TENURE_TOKEN: token };
-    this.api = rawApi({ dataFolder: folder, actor: "admin1", environment: this.#client });
+    await this.tenure("user add admin1 --role admin --role operator --role approver", { TENURE_HOME: first.home });
+    await this.issueToken(first);
+  }
+
+  /** Creates the token for all later requests, through the leader's socket. */
+  async issueToken(leader: Server): Promise<void> {
+    const { token } = await this.tenure<{ token: string }>("token create --user admin1", { TENURE_HOME: leader.home });
+    this.#client = { TENURE_URL: this.servers.map(({ url }) => url).join(","), TENURE_TOKEN: token };
+    this.api = rawApi({ dataFolder: this.folder, actor: "admin1", environment: this.#client });
   }
 
   async #addServer(name: string, shared: Variables, port: string, monitorPort: string): Promise<void> {

@@ -342,7 +342,7 @@ describe.skipIf(lacksPostgres)("a leader and a standby", { timeout: 4 * PATIENCE
 
     expect(await cluster.tenure(remedy.split("run: tenure ")[1]!)).toMatchObject({ changed: ["auth"] });
     isAccepted = true;
-    await cluster.tenure(`import ${subject.name}`);
+    await cluster.tenure(`import ${subject.name} --overwrite-desired`);
     expect(await cluster.tenure("audit --action policy.change")).toMatchObject([{ actor: "admin1" }]);
     expect(await metrics()).toContain("\ntenure_policies_differ 0\n");
   });

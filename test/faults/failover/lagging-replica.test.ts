@@ -140,7 +140,10 @@ describe.skipIf(lacksPostgres)("cases 321, 375-377: a lagging replica", { timeou
       expect(lost.alerts[0].details.join("\n")).toMatch(new RegExp(`revision 5, on n0.*\n.*plan ${plan} became`, "u"));
     for (const device of devices) device.clearRpcs();
 
+    const { leader: accepting } = await cluster.roles();
     await cluster.tenure("store accept-loss");
+    await expect(cluster.tenure("whoami")).rejects.toThrow("revoked");
+    await cluster.issueToken(accepting);
     const ended = run.state === undefined ? undefined : await endOf(cluster, plan);
     const status = await cluster.eventually("a read of each device", async () => {
       const now = await cluster.api.get("/status");

@@ -79,6 +79,7 @@ async function importOf(name: string, content: object, on: GraphStore = store) {
     actor: "ada",
     mode: "record" as const,
     empty: "refuse" as const,
+    desired: "overwrite" as const,
   };
   return run(on, (graph) => graph.importObservation(request));
 }

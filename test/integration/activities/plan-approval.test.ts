@@ -37,7 +37,7 @@ class Owner {
   static async open(): Promise<Owner> {
     const store = await openStore({ dataFolder: testFolder() });
     onTestFinished(() => store.close());
-    await store.putDevice({ device: deviceRecord("d1", { name: "r1" }), actor: "tester", key: "add" });
+    await store.putDevice({ device: deviceRecord("d1", { name: "r1", save: false }), actor: "tester", key: "add" });
     return new Owner(store);
   }
 

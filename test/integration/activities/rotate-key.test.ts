@@ -4,6 +4,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { refuseRetiredKeys } from "../../../server/inventory/secrets/retired-keys.ts";
+import { NO_DRIFT, recordCondition } from "../../../server/inventory/devices/record-condition.ts";
+import { body, writesOf } from "../../support/graph-bodies.ts";
+import { Rekeyer } from "../../../server/inventory/secrets/rekeyer.ts";
+import { declareKeysLost } from "../../../server/inventory/secrets/required-keys.ts";
 import { rotateKey } from "../../../server/inventory/secrets/rotate-key.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
 import { sectionFormat } from "../../../plan/documents/plan-document.ts";
@@ -95,4 +99,38 @@ it("refuses work that was compiled or read before the rotation", async () => {
   await expect(check(old, fresh, fresh)).rejects.toThrow("key was rotated");
   await expect(check(fresh, old, fresh)).rejects.toThrow("key was rotated");
   await expect(check(fresh, fresh, old)).rejects.toThrow("key was rotated");
+});
+
+it("keeps the time of a device's last comparison", async () => {
+  await importDevice(store, { id: SECRET.device, name: "r1" }, { "lab:system": { hostname: "core" } });
+  const { items } = (await store.desiredDevice(SECRET.device))!;
+  const leaf = items.values().find(({ item }) => item.kind === "leaf")!;
+  const { sealed: value, ciphertext } = oldBox.seal({ ...SECRET, path: leaf.item.path });
+  await store.sealedDocuments.put(value, ciphertext);
+  const put = [{ item: { ...leaf.item, value }, setBy: { kind: "import" }, retained: false }] as const;
+  const { revision: checked } = await store.commitRevision({
+    body: body({ devices: [writesOf(SECRET.device, { put })] }),
+    key: "secret",
+    actor: "operator1",
+    cause: { kind: "change", plan: "p-1" },
+  });
+  await recordCondition(store, { id: SECRET.device, ...NO_DRIFT, revision: checked });
+  const sync = () => store.condition({ kind: "device", id: SECRET.device }, "InSync");
+  const before = await sync();
+  const { revision } = await rotateKey(store, "operator1");
+  expect(await sync()).toMatchObject({ status: "true", revision, time: before?.time, record: before?.record });
+});
+
+it("skips the secrets of a missing key only after it was declared lost", async () => {
+  await rm(store.paths.secretKeys, { recursive: true });
+  const lost = sealed;
+  const next = (await openSecretBox(store.paths.secretKeys)).seal(SECRET);
+  ({ sealed } = next);
+  await store.sealedDocuments.put(sealed, next.ciphertext);
+  await expect(rotateKey(store, "operator1")).rejects.toThrow("cannot decrypt");
+  await declareKeysLost(store.paths, store.claim.files);
+  expect(await rotateKey(store, "operator1")).toMatchObject({ ciphertexts: 1 });
+  expect(await decrypted()).toBe("clear");
+  const rekeyer = new Rekeyer(await openSecretBox(store.paths.secretKeys), store.sealedDocuments);
+  expect(await rekeyer.fingerprint(SECRET, lost)).toEqual(lost);
 });

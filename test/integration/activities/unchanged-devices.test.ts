@@ -71,7 +71,7 @@ async function openLab(provider: "netconf" | "gnmi" | "restconf") {
     await graph.recordDevice({ submission: "add", modules, actor: "ada", named: undefined, ...contact });
     const { observation } = await worker.observeDevice({ device: await graph.deviceReference({ device: DEVICE }) });
     const request = { submission: "import", device: DEVICE, observation, actor: "ada" };
-    await graph.importObservation({ ...request, mode: "record", empty: "allow" });
+    await graph.importObservation({ ...request, mode: "record", empty: "allow", desired: "overwrite" });
   });
   const loads = vi.spyOn(store, "desiredDevice");
 

@@ -120,11 +120,11 @@ describe("devices", () => {
     await importDevice(api.store, R1);
     await putMtuService(api.store, R1.id);
     expect((await api.cli("device", "list")).out).toMatch(
-      /^NAME +ID .*\nr1 +d-aaaaaaaa +d-aaaaaaaa\.invalid:830 .*not known for revision 2 +unknown\n$/,
+      /^NAME +ID .*\nr1 +d-aaaaaaaa +d-aaaaaaaa\.invalid:830 .*unknown for revision 2 +unknown\n$/,
     );
     expect((await api.cli("device", "show", "r1")).out).toMatch(/services +mtu\n/);
     expect((await api.cli("device", "pause", "r1")).out).toBe("device r1 is paused\n");
-    expect((await api.cli("status")).out).toMatch(/r1 +paused +not known for revision 2/);
+    expect((await api.cli("status")).out).toMatch(/r1 +paused +unknown for revision 2/);
     const refused = await api.cli("device", "remove", "r1");
     expect(refused).toMatchObject({ code: 1, out: "" });
     expect(refused.err).toMatch(/^error: device r1 is targeted by mtu\ntry: /);
@@ -247,7 +247,12 @@ describe("services", () => {
     await expect.poll(() => api.temporal.started.length).toBe(1);
     const [started] = api.temporal.started;
     if (started?.workflow !== "changeService") throw new Error("a change is started");
-    expect(started.input.options).toEqual({ policy: "per-device", includeDrift: "leave", unrelated: "refuse" });
+    expect(started.input.options).toEqual({
+      policy: "per-device",
+      includeDrift: "leave",
+      unrelated: "refuse",
+      stateCheck: "run",
+    });
     const { plan } = started.input;
     const moduleSet = await importDevice(api.store, R1);
     const digest = await putPlan(api.store, { id: plan, device: R1, moduleSet, state: States.waiting });

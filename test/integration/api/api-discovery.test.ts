@@ -69,7 +69,7 @@ test("writes merged documents, lists the other devices, warns of drift and repla
   expect(first.out).toContain("Warning: drift on r2.");
   expect(first.out).toContain("Discovered 2 objects on 4 devices as 1 service; 2 skipped.");
   expect(await readFile(join(out, "shared/interface.yaml"), "utf8")).toBe(
-    "kind: Interface\nname: interface-eth0\ntargets: [r1, r2]\nspec:\n  name: eth0\n  enabled: true\n  mtu: 9000\n",
+    "kind: Interface\nname: interface-eth0\ntargets: [r1, r2]\nonRemove: delete-object\nspec:\n  name: eth0\n  enabled: true\n  mtu: 9000\n",
   );
 
   await writeFile(join(out, "shared/interface.yaml"), "edited");

@@ -9,10 +9,11 @@ import { verifyBackup } from "../../../graph/backup/verify-backup.ts";
 import { MTU_PATH, importDevice } from "../../support/api-lab.ts";
 import { openTestApi } from "../../support/api-server.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
+import { runInProcess } from "../../support/run-cli.ts";
 
 const R1 = { id: "d-aaaaaaaa", name: "r1" };
-/** After anything that a test records. */
-const LATER = "2999-01-01T00:00:00Z";
+/** After anything that a test has recorded, and within the allowed difference of clocks. */
+const LATER = "+30s";
 
 describe("history prune", () => {
   test("says what would go, drops it once however often it is asked for, and tells where history begins", async () => {
@@ -23,7 +24,7 @@ describe("history prune", () => {
     expect(JSON.parse(preview.out)).toMatchObject({ alreadyThere: false, dropped: { first: 1, revisions: 1 } });
     expect(await api.store.prunedAt()).toBeUndefined();
 
-    const args = ["history", "prune", "--before", LATER, "--key", "spring"];
+    const args = ["history", "prune", "--before", LATER, "--yes", "--key", "spring"];
     const pruned = await api.cli(...args);
     expect(pruned).toMatchObject({ code: 0, out: expect.stringContaining("records 1 to ") as unknown });
     expect(pruned.out).toContain("history begins with revision 1 (");
@@ -39,9 +40,52 @@ describe("history prune", () => {
     expect((await api.cli("check")).code).toBe(0);
   });
 
+  test("makes the configured backup first, and deletes nothing if that fails", async () => {
+    const outcomes = [() => Promise.reject(new Error("disk full")), () => Promise.resolve("backed up revision 1")];
+    const api = await openTestApi({ backUpNow: () => outcomes.shift()!() });
+    await importDevice(api.store, R1);
+    const prune = (...words: string[]) => api.cli("history", "prune", "--before", LATER, "--yes", ...words);
+    expect((await prune("--preview")).code).toBe(0);
+    expect(await prune()).toMatchObject({ code: 1, err: expect.stringMatching(/disk full.*--no-backup/su) });
+    expect(await api.store.prunedAt()).toBeUndefined();
+    expect((await prune()).out).toMatch(/^backed up revision 1\nrecords 1 to /u);
+    expect((await prune("--no-backup")).code).toBe(0);
+  });
+
+  test("refuses a time in the future, and deletes recent history only if the request says so", async () => {
+    const api = await openTestApi();
+    await importDevice(api.store, R1);
+    const prune = (...words: string[]) => api.cli("history", "prune", "--before", ...words);
+    for (const flag of ["--yes", "--preview"])
+      expect(await prune("2999-01-01T00:00:00Z", flag)).toMatchObject({
+        code: 2,
+        err: expect.stringContaining("is in the future") as unknown,
+      });
+    for (const time of [LATER, "-29d"])
+      expect(await prune(time)).toMatchObject({ code: 2, err: expect.stringContaining("add --yes") as unknown });
+    expect((await api.post("/v1/history/prune", { before: LATER, mode: "prune", key: "k" })).status).toBe(400);
+    expect(await prune("-30d")).toMatchObject({ code: 0 });
+    expect(await api.store.prunedAt()).toBeUndefined();
+  });
+
+  test("on a terminal, shows what it would delete and asks", async () => {
+    const api = await openTestApi();
+    await importDevice(api.store, R1);
+    const answer = (typed: string) =>
+      runInProcess(
+        ["history", "prune", "--before", LATER],
+        { TENURE_HOME: api.store.paths.folder },
+        { ask: () => Promise.resolve(typed) },
+      );
+    expect((await answer("")).err).toMatch(/would be deleted: 1 revisions[^]*Nothing was deleted/u);
+    expect(await api.store.prunedAt()).toBeUndefined();
+    expect(await answer("y")).toMatchObject({ code: 0 });
+    expect(await api.store.prunedAt()).toMatchObject({ revision: 1 });
+  });
+
   test("takes a time without an offset, and refuses what is no time", async () => {
     const api = await openTestApi();
-    const local = await api.cli("history", "prune", "--before", "2030-01-31T12:00", "--preview");
+    const local = await api.cli("history", "prune", "--before", "2020-01-31T12:00", "--preview");
     expect(local.code, local.err).toBe(0);
     const vague = await api.cli("history", "prune", "--before", "soon", "--json");
     expect(vague).toMatchObject({ code: 2, out: "" });

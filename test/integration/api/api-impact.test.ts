@@ -36,7 +36,7 @@ test("answers at any revision, refuses what it cannot know, and warns of unmanag
   }
 
   const unmanaged = [{ path: "/lab:extra", reason: "unknown-node", message: "not in the modules" }];
-  const report = { unmanaged, warnings: [], excludedModules: [], possibleSecrets: [] };
+  const report = { unmanaged, warnings: [], excludedModules: [] };
   await recordScope(api.store, "d1", await api.store.documents.put(canonicalJson({ report })));
   expect((await api.cli("impact", "r1", "/system")).out).toMatch(
     /analysis is incomplete[^]*Warning: r1: unmanaged configuration may hide/u,

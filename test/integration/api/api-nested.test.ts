@@ -161,7 +161,7 @@ test("a waiting resource is retried with the documents of its put", async () => 
   );
   const uplink = (mtu: number) => ({
     ...{ kind: "definition", name: "uplink", version: "1" },
-    resources: [{ kind: "Interface", spec: { name: "${params.name}", vrf: "blue", mtu } }],
+    resources: [{ kind: "Interface", wait: true, spec: { name: "${params.name}", vrf: "blue", mtu } }],
   });
   const customer = nesting("customer", "uplink", { targets: ["r1", "r2"], parameters: { name: "eth0" } });
   await put(uplink(1400), customer, { ...instance, targets: ["r1", "r2"] });

@@ -171,10 +171,20 @@ describe("submissions", () => {
     const api = await openTestApi({ transactionLimit: 1 });
     await importDevice(api.store, R1);
     await importDevice(api.store, { id: "d-bbbbbbbb", name: "r2" });
-    expect(await api.post("/v1/plans", { direction: "enforce", policy: "all-or-nothing" })).toMatchObject({
-      status: 400,
-    });
-    expect((await api.post("/v1/plans", { direction: "enforce", policy: "per-device" })).status).toBe(202);
+    const request = { all: true, direction: "enforce" };
+    expect((await api.post("/v1/plans", { ...request, policy: "all-or-nothing" })).status).toBe(400);
+    expect((await api.post("/v1/plans", { ...request, policy: "per-device" })).status).toBe(202);
+  });
+
+  test("a drift plan is for all devices only if the request says so", async () => {
+    const api = await openTestApi();
+    await importDevice(api.store, R1);
+    for (const selection of [{}, { devices: [] }, { devices: ["r1"], all: true }])
+      expect((await api.post("/v1/plans", { direction: "enforce", ...selection })).status).toBe(400);
+    expect(await api.cli("plan", "create")).toMatchObject({ code: 2, err: expect.stringContaining("--all") });
+    expect(api.temporal.started).toEqual([]);
+    await api.cli("plan", "create", "--all", "--no-wait");
+    expect(api.temporal.started).toMatchObject([{ input: { source: { devices: [R1.id] } } }]);
   });
 
   test("imports and drift checks run under ids of their own and say how they stand", async () => {

@@ -357,7 +357,7 @@ describe("conditions", () => {
       conditions: [{ type: "InSync", revision: 1, describes: "earlier" }],
     });
     expect((await api.get<StatusView>("/v1/status")).body.devices).toMatchObject([{ sync }]);
-    const said = "not known for revision 2 (was in sync at revision 1)";
+    const said = "unknown for revision 2 (was in sync at revision 1)";
     for (const verb of [["status"], ["device", "list"], ["device", "show", "r1"]])
       expect((await api.cli(...verb)).out).toContain(said);
     expect((await api.cli("device", "show", "r1")).out).toMatch(/InSync +true +Compared +as desired +1, changed since/);

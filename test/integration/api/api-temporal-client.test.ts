@@ -16,6 +16,8 @@ import {
   TemporalUnavailableError,
 } from "../../../runtime/temporal/temporal-port.ts";
 import { workflowBundlePath } from "../../../worker/build-workflow-bundle.ts";
+import { PayloadCodec } from "../../../runtime/temporal/payloads/payload-codec.ts";
+import { encryptTasks } from "../../../worker/temporal/payloads/encrypt-tasks.ts";
 import { dataConverterPaths } from "../../../worker/temporal/data-converter.ts";
 import { createLocalTemporal } from "../../support/temporal.ts";
 import { admitAll } from "../../support/identity/admit-all.ts";
@@ -26,6 +28,7 @@ Runtime.install({
   telemetryOptions: { logging: { forward: {}, filter: "ERROR" } },
 });
 
+const payloadKey = { key: Buffer.alloc(32, 1).toString("base64"), since: 0 };
 const DIGEST = "d".repeat(64);
 const diagnostics = [{ code: "unknown-path", severity: "error", message: "no such node", places: [] }] as const;
 
@@ -42,6 +45,7 @@ beforeAll(async () => {
     address: environment.address,
     ui: "http://127.0.0.1:1",
     ...dataConverterPaths,
+    payloadKey,
     updateTimeoutMs: 3000,
   });
 });
@@ -81,6 +85,7 @@ async function startWorkers(): Promise<void> {
     Worker.create({ ...common, taskQueue: TaskQueue.control, activities: { ...admitAll, ...activities } }),
     Worker.create({ ...common, taskQueue: TaskQueue.devices, activities }),
   ]);
+  for (const worker of workers) encryptTasks(worker, new PayloadCodec(payloadKey));
   runs = Promise.all(workers.map((worker) => worker.run()));
 }
 

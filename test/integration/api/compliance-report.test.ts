@@ -20,6 +20,9 @@ import { openTestApi } from "../../support/api-server.ts";
 import { baselinesFrom } from "../../support/baselines.ts";
 import { body, deviceRecord, planRecord, testFolder, writesOf } from "../../support/graph-bodies.ts";
 import { startReceiver } from "../../support/identity/webhook-receiver.ts";
+import { recordDesiredAsRead } from "../../support/recorded-read.ts";
+import { shiftClock } from "../../support/shifted-clock.ts";
+import { recordReach } from "../../../server/inventory/devices/reach.ts";
 import { Tasks } from "../../../server/base/tasks.ts";
 
 const MTU = { name: "mtu", path: "/lab:ports/port", condition: "value.mtu == 1500" };
@@ -39,6 +42,7 @@ async function openLab() {
     } as const;
     return (await store.commitRevision(request)).revision;
   };
+  const read = (name: string): Promise<void> => recordDesiredAsRead(store, `id-${name}`, labTree({}).schema);
   const clock = { now: Date.now() };
   const context = serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
   return {
@@ -48,6 +52,7 @@ async function openLab() {
     checks: new ComplianceChecks(context, () => clock.now),
     add: async (name: string, content: object): Promise<number> => {
       await importDevice(store, { id: `id-${name}`, name }, content);
+      await read(name);
       return store.currentRevision();
     },
     /** Replaces the configuration, and writes only what differs. */
@@ -58,7 +63,9 @@ async function openLab() {
         .filter((item) => canonicalJson(item) !== canonicalJson(before.get(item.path)?.item ?? {}))
         .map((item) => ({ item, setBy: { kind: "import" }, retained: false }) as const);
       const remove = [...before.keys()].filter((path) => items.every((item) => item.path !== path));
-      return commit({ devices: [writesOf(`id-${name}`, { put, remove })] }, cause);
+      const revision = await commit({ devices: [writesOf(`id-${name}`, { put, remove })] }, cause);
+      await read(name);
+      return revision;
     },
     rule: async (fields: { readonly name: string } & Record<string, unknown>): Promise<number> => {
       const document = await store.documents.put(canonicalJson({ kind: "compliance", devices: "*", ...fields }));
@@ -90,7 +97,10 @@ test("the exit code is 0 only if something was checked and nothing failed or is 
     out: expect.stringContaining("Compliant: 1 pass, 1 not applicable."),
   });
   await store.putDevice({ device: deviceRecord("id-r3", { name: "r3" }), actor: "anna", key: "r3" });
-  expect(await api.cli("compliance")).toMatchObject({ code: 1, out: expect.stringMatching(/unknown +r3: .*import/u) });
+  expect(await api.cli("compliance")).toMatchObject({
+    code: 1,
+    out: expect.stringMatching(/unknown +r3: never read/u),
+  });
   await write("r1", port(1400));
   for (const form of ["text", "csv", "junit", "html"])
     expect(await api.cli("compliance", "--as", form)).toMatchObject({ code: 3, out: expect.stringContaining("1400") });
@@ -125,7 +135,7 @@ test.each([1, 1000])(
     const revision = await write("r1", port(1400), { kind: "change", plan: "p-1" });
     await write("r1", port(1400, "2"));
     await putMtuService(store, "id-r1");
-    const [found] = violations(await report());
+    const [found] = violations(await report("?running=false"));
     expect(found).toMatchObject({ owners: ["mtu"], path: MTU_PATH.replace(/\/mtu$/u, "") });
     expect(found?.introduced).toEqual({
       revision,
@@ -197,7 +207,7 @@ test("rules on one path share a reading and keep their own results and devices",
   await lab.rule({ ...MTU, name: "a" });
   await lab.rule({ ...MTU, name: "b", condition: "value.mtu == 9000" });
   await lab.rule({ ...MTU, name: "c", devices: "r2" });
-  const reads = vi.spyOn(lab.store, "itemsAt");
+  const reads = vi.spyOn(lab.store.running.versions, "content");
   const { rules } = await lab.checks.current();
   expect(rules.map(({ results }) => results.map(({ result }) => result))).toEqual([
     ["pass", "fail"],
@@ -221,6 +231,42 @@ test("counts and metrics share one check until something changes", async () => {
   expect((await report("?detail=counts")).rules).toMatchObject([{ counts: { fail: 1 }, results: [] }]);
   checks.current = () => new Promise(() => undefined);
   expect(await metrics.metrics()).toContain("tenure_compliance_revision 3");
+});
+
+test("the default report and the metrics judge the last read, and an old one is unknown", async () => {
+  const { api, store, checks, add, rule, report } = await openLab();
+  const imported = await add("r1", port(1400));
+  await rule(MTU);
+  expect(origins(await report())).toEqual([["r1", imported]]);
+  await putMtuService(store, "id-r1");
+  await rule({ ...MTU, condition: "value.mtu == 9000" });
+  expect(await api.cli("compliance")).toMatchObject({ code: 3, out: expect.stringContaining("in version 1") });
+  expect(await api.cli("compliance", "--desired")).toMatchObject({
+    code: 0,
+    out: expect.stringContaining("Compliant (desired state only): 1 pass."),
+  });
+  const results = async () => (await checks.current()).rules[0]?.results.map(({ result }) => result);
+  expect(await results()).toEqual(["fail"]);
+  shiftClock(25 * 3_600_000);
+  onTestFinished(() => shiftClock(0));
+  expect(await results()).toEqual(["unknown"]);
+  expect(await api.cli("compliance")).toMatchObject({ code: 1, out: expect.stringContaining("too old") });
+});
+
+test("after a failed read a pass is unknown and a violation stays, and an old read of a paused device proves nothing", async () => {
+  const { store, checks, add, rule } = await openLab();
+  await add("r1", port(1500));
+  await add("r2", port(1400));
+  await rule(MTU);
+  const results = async () => (await checks.current()).rules[0]?.results.map(({ result }) => result);
+  expect(await results()).toEqual(["pass", "fail"]);
+  for (const id of ["id-r1", "id-r2"]) await recordReach(checks.context, id, { code: "Unreachable", message: "down" });
+  expect(await results()).toEqual(["unknown", "fail"]);
+  const [first] = await store.devices();
+  await store.putDevice({ device: { ...first!, state: "paused" }, actor: "anna", key: "pause" });
+  shiftClock(25 * 3_600_000);
+  onTestFinished(() => shiftClock(0));
+  expect(await results()).toEqual(["unknown", "unknown"]);
 });
 
 test("a violation is announced once, across restarts and a failed write, and again after its waiver", async () => {
@@ -260,7 +306,9 @@ test("an import's violation reaches a webhook without configuration", async () =
   const receiver = await startReceiver();
   onTestFinished(receiver.stop);
   const tasks = new Tasks(createLogger({ name: "test", write: () => undefined }));
-  onTestFinished((await startWebhooks([receiver.settings], { store, tasks })).close);
+  onTestFinished(
+    (await startWebhooks([{ ...receiver.settings, events: ["compliance.violation"] }], { store, tasks })).close,
+  );
   onTestFinished(watchCompliance({ store, checks, tasks }));
   await rule(MTU);
   await add("r1", port(1400));

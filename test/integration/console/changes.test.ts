@@ -102,13 +102,13 @@ describePeer("changes in the console", missingChromium, () => {
     expect(await page.locator("img, b").count()).toBe(0);
   });
 
-  test("a change for a manual start says so, is found by an old bookmark, and starts below its changes", async () => {
+  test("a change for a manual start says so, is found by its status, and starts below its changes", async () => {
     const [device] = await site.imported(["manual1"]);
     const { plan, title } = await mtuPlan("manual", ["manual1"]);
     await page.goto(`plans/${plan}`);
     await button("Approve for a manual start").click();
     await expectText(header(), /scheduled\s+until somebody applies it/u);
-    await page.goto("plans?state=held");
+    await page.goto("plans?status=scheduled");
     await expectColumn("Change", [expect.stringContaining(`${title}\n${plan}`)]);
     await page.getByLabel("Status").selectOption("");
     await expect.poll(async () => (await column("Change")).length).toBe(4);

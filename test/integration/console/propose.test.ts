@@ -28,9 +28,9 @@ const storage = () => page.evaluate(() => JSON.stringify([{ ...localStorage }, {
 const expectText = (locator, text) => expect.poll(() => locator.innerText()).toMatch(text);
 const expectLayout = async (name) => expect.soft(await pageProblems(page, name)).toEqual([]);
 
-async function paste(text) {
-  await editor().press("ControlOrMeta+a");
-  await editor().evaluate((element, pasted) => {
+async function paste(text, into = editor()) {
+  await into.press("ControlOrMeta+a");
+  await into.evaluate((element, pasted) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData("text/plain", pasted);
     element.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
@@ -48,6 +48,14 @@ async function apply({ plan, digest }) {
   expect(await site.waitForPlan(plan)).toMatchObject({ state: "applied" });
 }
 
+async function addSwitch(name, place, config) {
+  const shell = await ShellSimulator.start({ platform: "ios", config, user: LOGIN });
+  site.atEnd(() => shell.stop());
+  shells[name] = shell;
+  const options = `--provider cli --provider-option writeUntested=true --label site=${place}`;
+  await commandLine(site).add(name, shell.port, { username: LOGIN.name, password: LOGIN.password }, options);
+}
+
 async function signIn(user) {
   const { token } = await site.api.post("/tokens", { user });
   await page.getByLabel("Personal token").fill(token);
@@ -59,13 +67,8 @@ describePeer("proposing a change", missingChromium, () => {
   beforeAll(async () => {
     site = await startSite({ actor: "operator1", skipsPauses: true });
     approver = rawApi({ dataFolder: site.folder, actor: "approver1" });
-    for (const [name, place] of Object.entries({ sw1: "ams", sw2: "ams", sw3: "fra", sw4: "fra" })) {
-      const shell = await ShellSimulator.start({ platform: "ios", config: CONFIG, user: LOGIN });
-      site.atEnd(() => shell.stop());
-      shells[name] = shell;
-      const options = `--provider cli --provider-option writeUntested=true --label site=${place}`;
-      await commandLine(site).add(name, shell.port, { username: LOGIN.name, password: LOGIN.password }, options);
-    }
+    for (const [name, place] of Object.entries({ sw1: "ams", sw2: "ams", sw3: "fra", sw4: "fra" }))
+      await addSwitch(name, place, CONFIG);
     browser = await launchChromium();
     page = await openPage(browser, (await site.api.post("/session/codes")).url, problems);
     await button("Sign out").waitFor();
@@ -86,6 +89,7 @@ describePeer("proposing a change", missingChromium, () => {
     await expectText(card("Configuration"), /2 devices: sw1, sw2[^]*lines of configuration mode/u);
     await paste("vlan 10\n nmae guests");
     await editor().press("Tab");
+    await page.keyboard.press("Tab");
     await page.keyboard.press("Enter");
     await expectText(page.getByRole("alert"), /Line 2[^]*nmae/u);
     expect(await page.locator(".cm-lintRange-error").allTextContents()).toEqual([" nmae guests"]);
@@ -201,6 +205,64 @@ describePeer("proposing a change", missingChromium, () => {
     await button("Discard draft").click();
     await expect.poll(lines).toEqual([""]);
     expect(await storage()).not.toContain("vlan 30");
+  });
+
+  test("each end of a link gets its own lines, with its own errors and without secrets in the draft", async () => {
+    const text = (number) => page.getByRole("group", { name: `Text ${number}`, exact: true });
+    const box = (number) => text(number).getByRole("textbox", { name: "Configuration lines" });
+    const address = (host) => `interface Vlan10\n ip address 192.0.2.${host} 255.255.255.252`;
+    await page.goto("propose?devices=sw1");
+    await paste(address(1));
+    await button("Add lines for other devices").click();
+    await expectText(card("Configuration"), "Choose the devices of text 2 first.");
+    await page.keyboard.type("site=ams");
+    await expectText(text(2), "there is one above for sw1");
+    await text(2).getByLabel("Devices").fill("sw3");
+    await button("Add lines for other devices").click();
+    await page.keyboard.type("sw2");
+    await paste("vlan 70", box(2));
+    await paste(`${address(2)}\nsnmp-server community wren RO`, box(3));
+    await expect.poll(storage).toContain("192.0.2.2");
+    expect(await storage()).not.toContain("wren");
+
+    await page.reload();
+    await expectText(text(3).getByRole("alert"), /without its secrets\s+Line 3/u);
+    expect(await button("Check").isEnabled()).toBe(false);
+    await button("Remove text 2").click();
+    await paste(`${address(2)}\nvlan 9999`, box(2));
+    await button("Check").click();
+    await expectText(text(2).getByRole("alert"), /Line 3\s+on sw2: /u);
+    expect(await page.getByRole("alert").count()).toBe(1);
+    expect(await page.locator(".cm-lintRange-error").allTextContents()).toEqual(["vlan 9999"]);
+    await expectLayout("propose-two-errors");
+
+    await paste(address(2), box(2));
+    await button("Check").click();
+    await expectText(card("Changes"), /sw1[^]*192\.0\.2\.1 [^]*sw2[^]*192\.0\.2\.2 /u);
+    await expectLayout("propose-two-checked");
+    const plan = await submit();
+    expect(plan).toMatchObject({ policy: "all-or-nothing", devices: ["sw1", "sw2"] });
+    await apply(plan);
+    const hosts = [shells.sw1, shells.sw2].map(({ device }) => device.text().match(/192\.0\.2\.\d+/gu));
+    expect(hosts).toEqual([["192.0.2.1"], ["192.0.2.2"]]);
+  });
+
+  test("a tick box states the loss for which a plan was refused", async () => {
+    const port = "interface GigabitEthernet0/1";
+    for (const host of [1, 2]) {
+      const routed = `${port}\n no switchport\n ip address 10.0.0.${host} 255.255.255.252\n ip ospf 1 area 0`;
+      await addSwitch(`r${host}`, "lon", `archive\n path flash:backup\nip routing\n${routed}\nrouter ospf 1\n`);
+    }
+    const neighbor = "192.0.2.2   1   FULL/DR   00:00:35   10.0.0.2   GigabitEthernet0/1\n";
+    shells.r1.fault = (line, run) => (line === "show ip ospf neighbor" ? neighbor : run());
+    await page.goto("propose?devices=r1");
+    await paste(`${port}\n ip ospf 1 area 1`);
+    await button("Check").click();
+    await expectText(page.getByRole("alert"), "would have OSPF area 0.0.0.1");
+    await page.getByRole("checkbox", { name: "The loss of r1:GigabitEthernet0/1 is intended" }).check();
+    await expectText(card("Changes"), "area 1");
+    await submit();
+    await expectText(page.getByRole("main"), "Expected loss: r1:GigabitEthernet0/1");
   });
 
   test("a check shows when a calendar lets the change run", async () => {

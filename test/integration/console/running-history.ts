@@ -104,8 +104,6 @@ export function runningTests(world) {
     await edit(line, "");
 
     await page.goto("compliance");
-    await field("Configuration").selectOption("Running");
-    await button("Check").click();
     await expectText(page.getByRole("row", { name: /^syslog/u }), /1 fail\s+1 unknown/u);
     await link("syslog").click();
     await button("Fix this device…").press("Enter");

@@ -7,8 +7,8 @@ import { workerRoutes } from "../../../contract/api/workers/routes.ts";
 import { THIS_BUILD } from "../../../runtime/build-id.ts";
 import { createLogger } from "../../../runtime/logging.ts";
 import type { RoleContext } from "../../../worker/roles/role-context.ts";
-import { type ServerLink, checkBuild, joinServer, localLink, watchBuild } from "../../../worker/roles/server-link.ts";
-import { openTestApi } from "../../support/api-server.ts";
+import { type ServerLink, joinServer, localLink, watchServer } from "../../../worker/roles/server-link.ts";
+import { PAYLOAD_KEY, openTestApi } from "../../support/api-server.ts";
 
 const context = {
   temporal: {},
@@ -21,7 +21,10 @@ async function serverWith(...replies: (object | undefined)[]): Promise<ServerLin
   const server = createServer((_request, response) => {
     const reply = replies.length > 1 ? replies.shift() : replies[0];
     if (reply === undefined) response.destroy();
-    else response.end(JSON.stringify({ namespace: "default", scope: "", secretKey: "k", ...reply }));
+    else
+      response.end(
+        JSON.stringify({ namespace: "default", scope: "", secretKey: "k", payloadKey: PAYLOAD_KEY, ...reply }),
+      );
   }).listen(0, "127.0.0.1");
   onTestFinished(() => {
     server.close().closeAllConnections();
@@ -31,10 +34,9 @@ async function serverWith(...replies: (object | undefined)[]): Promise<ServerLin
   return { isRemote: true, access: () => Promise.resolve({ address, token: "t" }) };
 }
 
-test("a worker joins a server of its build, whose version a worker of 0.1.0 rejects", async () => {
+test("a worker joins a server of its build", async () => {
   const settings = await joinServer(context, localLink((await openTestApi()).folder));
   expect(settings).toMatchObject(THIS_BUILD);
-  expect(settings.version).not.toBe("0.1.0");
 });
 
 test.each([
@@ -46,13 +48,18 @@ test.each([
   const link = await serverWith(server);
   const message = `the Tenure server has version ${named}, this worker ${THIS_BUILD.version} (build ${THIS_BUILD.build}). Install the same release`;
   await expect(joinServer(context, link)).rejects.toThrow(message);
-  await expect(checkBuild(link)).rejects.toThrow(message);
+  await expect(watchServer(link, PAYLOAD_KEY, new AbortController().signal, 1)).rejects.toThrow(message);
 });
 
 test("a running worker outlasts a restart of the server, but not an upgrade", async () => {
   const link = await serverWith(THIS_BUILD, undefined, THIS_BUILD, undefined, { ...THIS_BUILD, build: "next" });
-  await expect(watchBuild(link, new AbortController().signal, 1)).rejects.toThrow("(build next)");
-  await expect(watchBuild(link, AbortSignal.abort(), 1)).resolves.toBeUndefined();
+  await expect(watchServer(link, PAYLOAD_KEY, new AbortController().signal, 1)).rejects.toThrow("(build next)");
+  await expect(watchServer(link, PAYLOAD_KEY, AbortSignal.abort(), 1)).resolves.toBeUndefined();
+});
+
+test("a running worker stops when the server has a new payload key", async () => {
+  const link = await serverWith(THIS_BUILD, { ...THIS_BUILD, payloadKey: { key: "other", since: 1 } });
+  await expect(watchServer(link, PAYLOAD_KEY, new AbortController().signal, 1)).rejects.toThrow("new payload key");
 });
 
 test("the server gives a worker of another build, or of none, only its settings", async () => {

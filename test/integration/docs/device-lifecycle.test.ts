@@ -111,7 +111,7 @@ describe.concurrent("the guides", () => {
     const set = await tenure(0, "device", "set", name, "--address", values.ADDRESS, "--host-key", values.HOST_KEY);
     expect(set).toContain(`tenure import ${name} --keep-desired`);
     expect(await tenure(0, "device", "list", `${name}*`)).not.toContain("in sync");
-    expect(await tenure(1, "import", name, "--allow-empty")).toMatch(/--keep-desired.*DeviceReplaced/su);
+    expect(await tenure(3, "import", name, "--allow-empty")).toContain("not imported");
     await tenure(0, "import", name, "--keep-desired");
     expect(await tenure(0, "device", "list", `${name}*`)).not.toContain("in sync");
 
@@ -122,7 +122,7 @@ describe.concurrent("the guides", () => {
     expect(spare.configXml("running")).toContain("<dns-server>b</dns-server><dns-server>a</dns-server>");
     expect((await site.service(name)).status).toMatchObject({ kind: "consistent" });
     spare.edit(system("<hostname>renamed</hostname>"));
-    expect(await tenure(0, "import", name)).toContain("1 changed");
+    expect(await tenure(3, "import", name)).toContain("1 difference,");
   });
 
   test.each([
@@ -135,21 +135,35 @@ describe.concurrent("the guides", () => {
     await before.stop();
     const after = await site.start(name, { modules, initialConfigXml });
     await tenure(0, "device", "set", name, "--address", addressOf(after), "--host-key", after.fingerprint);
-    expect(await tenure(1, "import", name)).toContain(`tenure import ${name} --overwrite-desired`);
+    expect(await tenure(3, "import", name)).toContain(`tenure import ${name} --overwrite-desired`);
     if (how === "import") await tenure(0, "import", name, "--overwrite-desired");
     else await site.apply(await planOf("plan", "create", "--device", name, "--direction", "accept"));
     expect(await tenure(0, "show", name, "/system/hostname")).toContain("new");
     after.edit(system("<hostname>later</hostname>"));
-    expect(await tenure(0, "import", name)).toContain("1 changed");
+    expect(await tenure(0, "import", name, "--overwrite-desired")).toMatch(/1 changed.*later/su);
   });
 
-  test("a small change is imported after a key rotation without a flag", async () => {
+  test("an import lists even a small change as drift, and keeps desired state", async () => {
     const [before] = await site.imported(["rotated"], CONFIGURED);
     const initialConfigXml = before.configXml("running").replace(">old<", ">new<");
     await before.stop();
     const after = await site.start("rotated", { initialConfigXml });
     await tenure(0, "device", "set", "rotated", "--address", addressOf(after), "--host-key", after.fingerprint);
-    expect(await tenure(0, "import", "rotated")).toContain("1 changed");
+    expect(await tenure(3, "import", "rotated")).toMatch(/rotated +drift +1 difference.*new/su);
+    expect(await tenure(0, "show", "rotated")).not.toContain("new");
+    expect((await site.show("rotated")).sync.kind).toBe("drift");
+  });
+
+  test("after an upgrade with drift, an import takes only the nodes that the new modules add", async () => {
+    const hostKey = ssh2.utils.generateKeyPairSync("ecdsa", { bits: 256 }).private;
+    const [before] = await site.imported(["mixed"], { initialConfigXml: system("<hostname>old</hostname>"), hostKey });
+    await before.stop();
+    const initialConfigXml = system("<hostname>drifted</hostname><operator>noc</operator>");
+    await site.start("mixed", { modules: NEXT_RELEASE, initialConfigXml, hostKey, port: before.port });
+    await tenure(0, "device", "set", "mixed");
+    expect(await tenure(3, "import", "mixed")).toMatch(/1 difference,.*hostname.*drifted/su);
+    expect(await tenure(0, "show", "mixed", "--as", "xml")).toMatch(/<hostname>old<.*<operator>noc</su);
+    expect(await tenure(3, "drift", "mixed")).toContain("1 difference");
   });
 
   test("an upgrade renames a leaf that a service owns", async () => {
@@ -228,7 +242,7 @@ describe.concurrent("a decommissioning plan", () => {
     const allocating = (name: string, port: string, targets: string): string =>
       `{kind: service, name: ${name}, definition: pooled, parameters: {port: ${port}}, targets: ${targets}}`;
     const documents = [
-      "{kind: pool, name: mtus, range: {from: 1500, to: 1501}}",
+      "{kind: pool, name: mtus, range: {from: 1500, to: 1501}, allowExisting: true}",
       `{kind: definition, name: pooled, version: 1, parameters: {type: object, properties: {port: {type: string}}},
         rules: [{path: "/interfaces/interface[name='\${params.port}']/mtu", value: '\${allocate("mtus")}'}]}`,
       allocating("both", "eth0", "[tier=old, pool2]"),

@@ -7,6 +7,7 @@ import { realFiles } from "../../../graph/disk/files.ts";
 import { openDocumentStore } from "../../../graph/documents/document-store.ts";
 import { openRetention } from "../../../graph/history/retention.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
+import { newRecoveryKey } from "../../../runtime/secrets/recovery-key.ts";
 import { openSecretBox } from "../../../runtime/secrets/secrets.ts";
 import { requiredIds } from "../../../server/inventory/secrets/required-keys.ts";
 import { rotateKey } from "../../../server/inventory/secrets/rotate-key.ts";
@@ -38,6 +39,31 @@ test("survives a rotation, a backup and a restore without the key", async () => 
   await expect(store.documents.getText(digest)).rejects.toThrow(keyId);
   await cp(keys, store.paths.secretKeys, { recursive: true });
   expect(await store.documents.getText(digest)).toBe(TEXT);
+});
+
+test("a backup holds the key for the owner of the recovery key, and for nobody else", async () => {
+  const { publicKey, privateKey } = newRecoveryKey();
+  const digest = await store.documents.putEncrypted(TEXT);
+  const restore = (from: string, recoveryKey: string) =>
+    restoreBackup({
+      from,
+      dataFolder: join(folder, "restored"),
+      files: realFiles,
+      clock: () => new Date(),
+      recoveryKey,
+    });
+  const earlier = await store.backup(join(folder, "earlier"));
+  await expect(restore(earlier.folder, privateKey)).rejects.toThrow("made without a recovery key");
+  await writeFile(store.paths.recoveryKey, publicKey);
+  const { folder: from, manifest } = await store.backup(join(folder, "backup"));
+  const key = await readFile(join(store.paths.secretKeys, "0001.key"));
+  expect(JSON.stringify(manifest)).not.toContain(key.toString("base64"));
+  await store.close();
+  await expect(restore(from, newRecoveryKey().privateKey)).rejects.toThrow("does not open this backup");
+  await restore(from, privateKey);
+  store = await openStore({ dataFolder: join(folder, "restored") });
+  expect(await store.documents.getText(digest)).toBe(TEXT);
+  expect(await readFile(store.paths.recoveryKey, "utf8")).toBe(publicKey);
 });
 
 test("a lost key that encrypted only requests blocks neither a leader nor a rotation", async () => {

@@ -82,7 +82,12 @@ describe("devices that share a service", () => {
     const observation = await store.documents.put(canonicalJson(document));
     const request = { submission: String(mtu), device, observation, actor: "operator1" };
     await new MockActivityEnvironment().run(() =>
-      observationSteps(context).importObservation({ ...request, mode: "record", empty: "refuse" }),
+      observationSteps(context).importObservation({
+        ...request,
+        mode: "record",
+        empty: "refuse",
+        desired: "overwrite",
+      }),
     );
   }
 

@@ -361,6 +361,7 @@ test("no activity that writes is left out", () => {
     "waitingPlan",
     "roundPreviews",
     "refuseUndrained",
+    "devicesWithLosses",
   ];
   const documentsOnly = [
     "compileProposal",
@@ -375,8 +376,8 @@ test("no activity that writes is left out", () => {
   ];
   // In the transaction journal, whose events have tests of their own.
   const locksOnly = ["beginTransaction", "refreshDevices", "awaitRecovery", "forgetFinished", "compareWitnesses"];
-  // It needs the outcomes of a rollout; test/pipeline/state.test.ts has those.
-  const amendsOutcomes = ["compareAgain"];
+  // They need the outcomes of a transaction; test/pipeline/state.test.ts has those.
+  const amendsOutcomes = ["compareAgain", "compareUndone"];
   // They need previews; test/pipeline/procedure-stops.test.ts repeats each of them.
   const ofProcedures = ["storeProcedure", "openProcedure", "advanceProcedure", "approveStep"];
   const activities = createGraphActivities(

@@ -20,6 +20,9 @@ import {
   putMtuService,
 } from "../../support/api-lab.ts";
 import { testFolder, wholeState } from "../../support/graph-bodies.ts";
+import { acceptUnmanaged } from "../../../server/inventory/devices/accepted-unmanaged.ts";
+import { importDrift } from "../../../server/inventory/devices/import/import-drift.ts";
+import { observationSteps } from "../../../server/operations/devices/observations.ts";
 import { serverContext } from "../../../server/inventory/server-context.ts";
 
 const DEVICE = "d-1";
@@ -72,6 +75,7 @@ async function importOf(content: object, options: ImportOptions = {}): Promise<I
     actor: "ada",
     mode: options.mode ?? ("record" as const),
     empty: "refuse" as const,
+    desired: "overwrite" as const,
   };
   return new MockActivityEnvironment().run(() => activities.importObservation(request));
 }
@@ -218,6 +222,44 @@ describe("what is absent", () => {
     await sync("no");
     expect((await reportOf(await importOf(withoutMtu))).evidence).toMatchObject([{ kind: "disappeared" }]);
   });
+});
+
+test("a watch that finds a device in sync again records nothing, although the reads differ", async () => {
+  await importOf(BEFORE);
+  const steps = observationSteps(
+    serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } }),
+  );
+  const revision = await store.currentRevision();
+  const watch = async (inSync: "yes" | "no", read: string): Promise<number | undefined> => {
+    const observation = await store.documents.put(JSON.stringify({ read }));
+    await steps.recordSyncState({ device: DEVICE, inSync, revision, observation, isWatch: true });
+    return (await store.condition({ kind: "device", id: DEVICE }, "InSync"))?.record;
+  };
+  const first = await watch("yes", "a");
+  expect(await watch("yes", "b")).toBe(first);
+  const drifted = await watch("no", "c");
+  expect(drifted).not.toBe(first);
+  expect(await watch("yes", "b")).not.toBe(drifted);
+});
+
+test("with new modules, a changed unmanaged node is still drift, but not one that they cover in part", async () => {
+  const context = serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
+  const scope = (nodes: Readonly<Record<string, string>>): Promise<string> => {
+    const fingerprints = Object.entries(nodes).map(([path, fingerprint]) => ({
+      path,
+      reason: "unknown-node",
+      fingerprint,
+    }));
+    return store.documents.put(JSON.stringify({ report: { unmanaged: [], excludedModules: [] }, fingerprints }));
+  };
+  await acceptUnmanaged(store, DEVICE, await scope({ "/lab:extra": "a", "/lab:more": "a" }));
+  const desired = (await store.desiredDevice(DEVICE))!;
+  const drift = await importDrift(context, desired, {
+    moduleSet: await putModuleSet(store, `${LAB_MODULE}\n`),
+    scopeReport: await scope({ "/lab:extra": "b", "/lab:more/part": "c" }),
+    items: Array.from(desired.items.values(), ({ item }) => item),
+  });
+  expect(drift?.unmanaged).toEqual([{ path: "/lab:extra", reason: "unknown-node", change: "changed" }]);
 });
 
 test("another module set types what stands anew: no change of value, no other setter, older history as it was", async () => {

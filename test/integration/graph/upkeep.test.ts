@@ -54,6 +54,14 @@ test("a repeated or unconfigured run does nothing", async () => {
   ]);
 });
 
+test("the backup before a requested prune is made although one ran recently", async () => {
+  const { service, time } = await lab({ backup: { every: "7d", directory: testFolder() } });
+  await service.run("backup");
+  time.day += 1;
+  expect(await service.backUpNow()).toMatch(/^backed up/u);
+  expect(await (await lab({})).service.backUpNow()).toBeUndefined();
+});
+
 test("a failure and the age survive a restart, and a success clears them", async () => {
   const directory = join(testFolder(), "backups");
   writeFileSync(directory, "");

@@ -125,6 +125,24 @@ test("a sign-in link neither sends recorded credentials elsewhere, nor runs the 
   expect(JSON.stringify(failureOf(edited))).toContain("auth.secretRefs");
   expect(existsSync(`${program}.ran`)).toBe(false);
   expect(await put("env:SNMP_KEY")).toMatchObject({ kind: "planned" });
+
+  // A later plan of the link's change computes its reference again.
+  const setSource = (source: string) => browse("POST /v1/devices/r1/metadata", { variables: { source } });
+  await setSource("env:SNMP_KEY");
+  const { plan } = (await put("${vars.source}")).plan;
+  await setSource(`command:${program}`);
+  const refreshed = await site.submitted(await site.api.post(`/plans/${plan}/refresh`, {}));
+  expect(existsSync(`${program}.ran`)).toBe(false);
+  expect(JSON.stringify(failureOf(refreshed))).toContain("auth.secretRefs");
+
+  // So does a refresh, with the local token, of the service that the link has stored.
+  await setSource("env:SNMP_KEY");
+  await site.apply((await put("${vars.source}")).plan);
+  await setSource(`command:${program}`);
+  const stored = await site.submitted(await site.api.post("/service-refreshes", { services: ["key"], mode: "plan" }));
+  expect(existsSync(`${program}.ran`)).toBe(false);
+  expect(JSON.stringify(failureOf(stored))).toContain("auth.secretRefs");
+
   await site.planOf(await site.api.post("/services", { files: service(`command:${program}`), mode: "plan" }));
   expect(existsSync(`${program}.ran`)).toBe(true);
 });

@@ -1,4 +1,4 @@
-/** A real server with users, used through the remote CLI and through a plain Temporal client. */
+/** A real server with users, used through the remote CLI and through Temporal clients with and without the payload key. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Client, Connection } from "@temporalio/client";
@@ -8,6 +8,8 @@ import { TaskQueue } from "../../../contract/temporal/task-queue.ts";
 import { workflowId } from "../../../contract/workflows.ts";
 import { readApiAccess } from "../../../runtime/api/api-access.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
+import { decryptedHistory } from "../../support/decrypted-history.ts";
+import { codecOf, keyedClient } from "../../support/keyed-client.ts";
 import { eventually } from "../../support/eventually.ts";
 import { type Receiver, startReceiver } from "../../support/identity/webhook-receiver.ts";
 import { type Site, interfaceXml, mtuOn, mtuService, startSite, writesTo } from "../../support/pipeline-site.ts";
@@ -15,6 +17,7 @@ import { runInProcess } from "../../support/run-cli.ts";
 
 let site: Site;
 let temporal: Client;
+let plain: Client;
 let receiver: Receiver;
 let r1: Simulator;
 let r2: Simulator;
@@ -32,7 +35,8 @@ beforeAll(async () => {
   site = await startSite({ engine: "temporal", config: { webhooks: [{ ...receiver.settings, events }] } });
   const connection = await Connection.connect({ address: site.temporal.address });
   site.atEnd(() => connection.close());
-  temporal = new Client({ connection });
+  plain = new Client({ connection });
+  temporal = keyedClient(site);
   [r1, r2, ams1, fra1] = await site.imported(["r1", "r2", "ams1", "fra1"]);
   planFromBeforeUsers = await site.put(service("r2", 2000));
   for (const [name, roles] of Object.entries({ engineer1: ["operator", "approver"], approver1: ["approver"] })) {
@@ -105,6 +109,31 @@ test("an unsigned signal or update does not approve, even a plan from before the
   expect(writesTo(r2)).toEqual([]);
 });
 
+test("a user approves with a signal, whose proof is for that person and digest", async () => {
+  const { plan, digest } = await newPlan(service("r1", 5000));
+  const { address } = (await readApiAccess(site.folder))!;
+  const signalOf = async (user: string) => {
+    const headers = { authorization: `Bearer ${tokens[user]}`, "content-type": "application/json" };
+    const request = { method: "POST", headers, body: JSON.stringify({ digest }) };
+    return (await fetch(`${address}/v1/plans/${plan}/approval-signal`, request)).json();
+  };
+  const [own, { workflowId: id, input }] = [await signalOf("engineer1"), await signalOf("approver1")];
+  const refusals = [own.input, { ...own.input, approver: "approver1" }];
+  for (const [index, signal] of refusals.entries()) {
+    await plain.workflow.getHandle(id).signal("approve", signal);
+    await site.planWhen(plan, ({ approvals }) => approvals.length > index);
+  }
+  await plain.workflow.getHandle(id).signal("approve", input);
+  expect(await site.waitForPlan(plan)).toMatchObject({
+    state: "applied",
+    approvals: [
+      { kind: "refusal", actor: "engineer1" },
+      { kind: "refusal", actor: "(unverified)" },
+      { kind: "approval", actor: "approver1", credential: { kind: "token" } },
+    ],
+  });
+});
+
 test("other decisions need a signature too, and a refresh still withdraws the plan that it replaces", async () => {
   const { plan, digest } = await newPlan(service("r2", 3000));
   await as("approver1", "plan", "approve", plan, "--digest", digest, "--hold");
@@ -128,7 +157,7 @@ test("other decisions need a signature too, and a refresh still withdraws the pl
 test("a workflow started directly runs nothing, even with the signature of another request", async () => {
   const { plan } = await newPlan(service("r2", 4000));
   const inputOf = async (id: string) => {
-    const { events } = await temporal.workflow.getHandle(id).fetchHistory();
+    const { events } = decryptedHistory(codecOf(site.folder), id, await plain.workflow.getHandle(id).fetchHistory());
     return defaultPayloadConverter.fromPayload<object>(
       events![0]!.workflowExecutionStartedEventAttributes!.input!.payloads![0]!,
     );

@@ -38,7 +38,14 @@ async function openLab() {
 }
 
 const port = (spec: object, more: object = {}) =>
-  documents({ kind: "Interface", name: "eth1", targets: ["ams1", "fra1"], spec: { name: "eth1", ...spec }, ...more });
+  documents({
+    kind: "Interface",
+    name: "eth1",
+    targets: ["ams1", "fra1"],
+    spec: { name: "eth1", ...spec },
+    wait: true,
+    ...more,
+  });
 const vrf = documents({ kind: "VRF", name: "blue", targets: ["ams1"], spec: { name: "blue" } });
 
 test("a resource keeps its team through a retry and a refresh, and losing it needs consent", async () => {
@@ -86,18 +93,27 @@ test("a change that makes a service inconsistent without touching its node needs
   expect(await touched(await lab.submit({ kind: "edit", document }))).toContain("core resolver inconsistent");
 });
 
-test("naming the rest of the team as commit authors does not let the submitter consent", async () => {
+test.for([
+  { submitter: "san1", opener: undefined, consenting: ["san2"] },
+  { submitter: "ci", opener: "san1", consenting: ["san2"] },
+  { submitter: "ci", opener: "outsider", consenting: [] },
+  { submitter: "ci", opener: undefined, consenting: [] },
+])("naming the whole team as commit authors gives no member its consent: %j", async (change) => {
   const { store } = await openLab();
   const groups = { storage: ["san1", "san2"] };
   const approvalPolicy = { name: "p", author: "may-not-approve", groups, rules: [{ owners: 1 }] } as const;
-  const submission = { kind: "put", commit: { authors: ["san2"] } };
+  const link = { id: "c1", pullRequest: { author: change.opener } };
+  const submission = { kind: "put", commit: { link, authors: groups.storage } };
   const contents = await store.documents.put(canonicalJson({ sections: [], unreachable: [], submission }));
   const approval = { policy: "p", approvals: 1, author: "may-not-approve", teams: { storage: 1 } } as const;
-  const plan = planRecord("p-1", { author: "san1", direction: "change", contents, approval });
+  const plan = planRecord("p-1", { author: change.submitter, direction: "change", contents, approval });
   const verdict = (approver: string) =>
     checkApproval({ store, approvalPolicy }, { plan, state: "waiting" } as never, { approver, isUser: true });
-  expect(await verdict("san1")).toMatchObject({ code: "author" });
-  expect(await verdict("san2")).toMatchObject({ as: { groups: ["storage"], teamsOnly: true }, leadsTo: "waiting" });
+  const consent = { as: { groups: ["storage"], teamsOnly: true }, leadsTo: "waiting" };
+  for (const member of groups.storage)
+    expect(await verdict(member)).toMatchObject(change.consenting.includes(member) ? consent : { code: "author" });
+  const { message } = (await verdict("san1")) as { message: string };
+  expect(message.includes("Let one member open the pull request again")).toBe(change.consenting.length === 0);
 });
 
 test("the journal counts teams as before after the graph is rebuilt", async () => {

@@ -25,7 +25,7 @@ const RULES: readonly ApprovalRule[] = [
   ...POLICY_CLASSES.map((each) => ({ impact: [each], groups: { [each]: 1 } })),
 ];
 
-async function appliedRules(submission: Submission): Promise<string[]> {
+async function appliedRules(submission: Submission, stateCheck = "run"): Promise<string[]> {
   const { store } = lab;
   const server = serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
   const profileOf: ServerContext["profileOf"] = (device) => {
@@ -36,7 +36,7 @@ async function appliedRules(submission: Submission): Promise<string[]> {
   const { approval } = await planRequirement(
     { ...server, profileOf },
     { name: "p", author: "may-approve", groups: {}, rules: RULES },
-    { direction: "change", sections: [], body, isOwnershipOnly: false },
+    { direction: "change", sections: [], body, isOwnershipOnly: false, stateCheck },
   );
   return Object.keys(approval?.groups ?? {}).sort();
 }
@@ -69,4 +69,9 @@ test("case 300: its impact comes from the change of desired state, and managemen
 
 test("a change of ownership alone counts for the device, without an impact", async () => {
   expect(await appliedRules({ kind: "remove", service: "a", keep: true })).toEqual(["r1"]);
+});
+
+test("a change without the state check has a class of its own, but a way back has not", async () => {
+  expect(await appliedRules(await set("/system/hostname", "x"), "skip")).toContain("no-check");
+  expect(await appliedRules(await set("/system/hostname", "y"), "way-back")).not.toContain("no-check");
 });

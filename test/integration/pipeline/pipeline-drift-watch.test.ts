@@ -1,11 +1,12 @@
 /** One watch through its life; each test continues from the one before. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { Client, Connection } from "@temporalio/client";
+import type { Client } from "@temporalio/client";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { DriftWatchStatus } from "../../../contract/api/devices/watches.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
 import { runIsolated } from "../../support/deployment/processes.ts";
+import { keyedClient } from "../../support/keyed-client.ts";
 import { eventually } from "../../support/eventually.ts";
 import { startWorkerProcess } from "../../support/pipeline-process.ts";
 import { type Site, exampleModules, interfaceXml, mtuOn, mtuService, startSite } from "../../support/pipeline-site.ts";
@@ -21,8 +22,7 @@ let other: Simulator;
 
 beforeAll(async () => {
   site = await startSite({ engine: "temporal" });
-  temporal = new Client({ connection: Connection.lazy({ address: site.temporal.address }) });
-  site.atEnd(() => temporal.connection.close());
+  temporal = keyedClient(site);
   [netconf, other] = await site.imported(["r1", "other"], { offer: { notifications: "offered" }, netconfTls: {} });
   [plain] = await site.imported(["r3"]);
   gnmi = await site.start("r2", { gnmi: {} });
@@ -68,6 +68,8 @@ function until(expected: Record<string, string>) {
 /** Fires the schedule and returns the outcomes of that round. */
 async function scheduledRound() {
   const before = (await schedule().describe()).info.numActionsTaken;
+  // Only a new input admits a round that is not due.
+  await schedule().update((earlier) => ({ ...earlier, action: { ...earlier.action, args: [{ watch: "default" }] } }));
   await schedule().trigger("ALLOW_ALL");
   const { workflowId } = await eventually("the round", async () => {
     const { info } = await schedule().describe();

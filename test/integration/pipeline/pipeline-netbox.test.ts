@@ -11,6 +11,8 @@ import type { PlanSummary } from "../../../contract/api/plans/views.ts";
 import type { SourceDetail, SyncReport } from "../../../contract/api/sources/views.ts";
 import { FailureType } from "../../../contract/failure.ts";
 import { type Simulator, startSimulator } from "../../../simulator/simulator.ts";
+import { decryptedHistory, payloadText } from "../../support/decrypted-history.ts";
+import { codecOf } from "../../support/keyed-client.ts";
 import { eventually } from "../../support/eventually.ts";
 import { type NetboxLab, SECRETS, realNetbox, startNetboxLab, unique } from "../../support/netbox/lab.ts";
 import { LOGIN, type Site, TWO_PORTS, exampleModules, startSite } from "../../support/pipeline-site.ts";
@@ -33,9 +35,10 @@ beforeAll(async () => {
   const newDevices = { credentials, provider: "netconf", port: sw1.port, acceptNewHostKey: true };
   const webhook = { secret: await netbox.secretFile("hook", HOOK_SECRET), debounce: 1 };
   const empty = { ...netbox.source, name: "empty", filters: { name: "no-such-device" }, every: "1h" };
+  await netbox.update("dcim/devices", netbox.ids.sw1, { status: "offline" });
   site = await startSite({
     engine: "temporal",
-    config: { sources: [{ ...netbox.source, newDevices, webhook }, empty] },
+    config: { sources: [{ ...netbox.source, networks: ["127.0.0.0/8"], newDevices, webhook }, empty] },
   });
 }, 240_000);
 
@@ -56,12 +59,12 @@ const waiting = async (): Promise<readonly string[]> =>
     .filter(({ state }) => state === "waiting")
     .map(({ plan }) => plan);
 
-test("an unattended sync contacts no new address, and a schedule cannot accept an empty result", async () => {
+test("the sync at the start contacts no inactive device, and a schedule cannot accept an empty result", async () => {
   const { notes } = await eventually("the sync at the start", () =>
     show().then((each) => (each.lastSuccess ? each : undefined)),
   );
   expect(notes).toMatchObject([
-    { device: "sw1", kind: "not-added" },
+    { device: "sw1", kind: "inactive" },
     { device: "sw2", kind: "inactive" },
   ]);
   expect(sw1.rpcs()).toEqual([]);
@@ -70,6 +73,7 @@ test("an unattended sync contacts no new address, and a schedule cannot accept a
 });
 
 test("an admin's sync adds the active device, and the example configures its ports", async () => {
+  await netbox.update("dcim/devices", netbox.ids.sw1, { status: "active" });
   expect((await tenure("source", "sync", "netbox", "--preview")).out).toContain("Preview: 1 to add");
   expect(sw1.rpcs()).toEqual([]);
   const added = await tenure("source", "sync", "netbox");
@@ -223,10 +227,8 @@ test("the snapshot is in backups and the last success in metrics, and no secret 
   const parts = files.map(({ parentPath, name }) => storedBytes(join(parentPath, name)).toString("latin1"));
   const temporal = new Client({ connection: Connection.lazy({ address: site.temporal.address }) });
   site.atEnd(() => temporal.connection.close());
-  // As JSON, a payload is base64.
-  for await (const { history } of temporal.workflow.list().intoHistories())
-    for (const [, data = ""] of JSON.stringify(history).matchAll(/"data":"([\w+/=]*)"/gu))
-      parts.push(Buffer.from(data, "base64").toString());
+  for await (const { workflowId, history } of temporal.workflow.list().intoHistories())
+    parts.push(payloadText(decryptedHistory(codecOf(site.folder), workflowId, history)));
   const stored = [...parts, site.worker().errors()].join();
   expect(stored).toContain('{"task":"sync","source":"empty"}');
   expect(stored).toContain("192.0.2.49");

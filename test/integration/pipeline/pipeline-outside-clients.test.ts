@@ -9,6 +9,7 @@ import { DEFAULT_TIMING } from "../../../contract/workflows/transaction.ts";
 import { fault, rejects } from "../../faults/cell.ts";
 import { builtProgram } from "../../support/built-program.ts";
 import { eventually } from "../../support/eventually.ts";
+import { keyedClient } from "../../support/keyed-client.ts";
 import { type Site, interfaceXml, mtuOn, mtuPath, mtuService, startSite } from "../../support/pipeline-site.ts";
 import { CONFIRM, UNDRAIN, drain, historyOf, mtu, portOf, procedureLab } from "../../support/procedure-lab.ts";
 import { runInProcess } from "../../support/run-cli.ts";
@@ -18,11 +19,13 @@ const WITH_MTU = interfaceXml("eth1", "<type>ethernet</type><mtu>1234</mtu>");
 
 let site: Site;
 let temporal: Client;
+let keyed: Client;
 beforeAll(async () => {
   site = await startSite({ engine: "temporal", transaction: { confirmWindow: 120, reserve: 2 } });
   const connection = await Connection.connect({ address: site.temporal.address });
   site.atEnd(() => connection.close());
   temporal = new Client({ connection });
+  keyed = keyedClient(site);
 });
 afterAll(() => site.stop());
 
@@ -48,14 +51,12 @@ test.concurrent("Temporal's UI finds a partial plan, and shows its retry with th
     { id: "offline", operation: "edit-config", occurrence: 1, action },
   ]);
   await site.apply(planned);
-  expect(await handle.result()).toMatchObject({ state: "partial" });
-  expect(await detailsOf(handle)).toMatch(
-    /1 of 2 devices applied, 1 failed[^]*shown2: .*attempt 2 failed: .*line card is offline/u,
-  );
+  expect(await keyed.workflow.result(handle.workflowId)).toMatchObject({ state: "partial" });
+  expect(await detailsOf(handle)).toMatch(/1 of 2 devices applied, 1 failed[^]*shown2: .*attempt 2 failed$/mu);
   expect(await timelineOf(temporal.workflow.getHandle(workflowId.rollOut(planned.plan)))).toContainEqual({
     kind: "activity",
     summary: "prepare shown2, attempt 2: lock denied",
-    failure: expect.stringMatching(/^shown2: .*line card is offline/u),
+    failure: "encrypted by Tenure",
   });
 
   const query = new URL((await site.status()).health.temporal.failedPlansUrl!).searchParams.get("query")!;
@@ -66,7 +67,7 @@ test.concurrent("Temporal's UI finds a partial plan, and shows its retry with th
 
   await site.api.post(`/plans/${planned.plan}/retry`, {});
   const details = await detailsWith(handle, "State: **applied**");
-  expect(details).toContain(`${planned.title}, by ${planned.author}`);
+  expect(details).toContain(`create service shown, by ${planned.author}`);
   expect(details).toContain("2 of 2 devices applied, 0 failed");
 });
 
@@ -93,19 +94,25 @@ test.concurrent("a plain Temporal client approves with the signal", async () => 
   const planned = await site.put(mtuService({ name: "signalled", definition: "mtu-b", mtu: 4000, targets: ["b1"] }));
   const handle = temporal.workflow.getHandle(workflowId.planAndApply(planned.plan));
   // Signals cannot be refused: what is wrong with one is a record, and the plan goes on waiting.
-  await handle.signal("approve", { digest: "0".repeat(64), approver: "mallory", hold: "start" });
+  const signalFor = async (digest: string) =>
+    (await site.api.post(`/plans/${planned.plan}/approval-signal`, { digest })).input;
+  const wrong = await signalFor("0".repeat(64));
+  await handle.signal("approve", wrong);
+  await site.planWhen(planned.plan, ({ approvals }) => approvals.length === 1);
   await handle.signal("approve", "yes");
   const refused = await site.planWhen(planned.plan, ({ approvals }) => approvals.length === 2);
   expect(refused.state).toBe("waiting");
-  // Two signals that come together are recorded side by side, in either order.
-  expect([...refused.approvals].sort((a, b) => a.actor.localeCompare(b.actor))).toMatchObject([
-    { kind: "refusal", actor: "mallory", message: expect.stringContaining(planned.digest) as string },
-    { kind: "refusal", actor: "unknown" },
+  expect(refused.approvals).toMatchObject([
+    { kind: "refusal", actor: wrong.approver, message: expect.stringContaining(planned.digest) as string },
+    { kind: "refusal", actor: "(unverified)", message: expect.stringContaining("no valid proof") as string },
   ]);
-  await handle.signal("approve", { digest: planned.digest, approver: "bob", hold: "start" });
+  await handle.signal("approve", await signalFor(planned.digest));
   expect(await site.waitForPlan(planned.plan)).toMatchObject({ state: "applied" });
-  expect((await site.plan(planned.plan)).approvals.at(-1)).toMatchObject({ kind: "approval", actor: "bob" });
-  expect(await handle.query("progress")).toMatchObject({ plan: planned.plan, state: "applied" });
+  expect((await site.plan(planned.plan)).approvals.at(-1)).toMatchObject({ kind: "approval", actor: wrong.approver });
+  expect(await keyed.workflow.getHandle(handle.workflowId).query("progress")).toMatchObject({
+    plan: planned.plan,
+    state: "applied",
+  });
   expect(mtuOn(r1)).toBe("4000");
 });
 
@@ -126,7 +133,7 @@ test.concurrent("nothing is committed by a transaction that is started in Tempor
     unrelated: "refuse",
     timing: DEFAULT_TIMING,
   };
-  const result: unknown = await temporal.workflow.execute("applyTransaction", {
+  const result: unknown = await keyed.workflow.execute("applyTransaction", {
     workflowId: `apply/${plan}`,
     taskQueue: TaskQueue.workflows,
     args: [input],

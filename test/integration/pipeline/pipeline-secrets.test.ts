@@ -1,13 +1,12 @@
 /** A configuration secret: it reaches the device, and nobody who reads what Tenure keeps ever sees it. */
-import { execFile } from "node:child_process";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { promisify } from "node:util";
 import { Client, Connection } from "@temporalio/client";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { resolveTemporalProgram } from "../../../runtime/temporal/resolve-temporal.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
 import { type Site, TWO_PORTS, mtuService, startSite } from "../../support/pipeline-site.ts";
+import { decryptedHistory, payloadText } from "../../support/decrypted-history.ts";
+import { codecOf } from "../../support/keyed-client.ts";
 import { storedBytes } from "../../support/stored-bytes.ts";
 
 const PATH = "/tenure-demo-system:system/management/shared-secret";
@@ -38,7 +37,7 @@ async function filesWith(folder: string, texts: readonly string[]): Promise<read
 
 interface Histories {
   readonly count: number;
-  /** Every payload of every event, decoded. */
+  /** Every payload of every event, decrypted. */
   readonly text: string;
 }
 
@@ -47,27 +46,9 @@ async function allHistories(): Promise<Histories> {
   const parts: string[] = [];
   let count = 0;
   try {
-    for await (const { workflowId, runId } of new Client({ connection }).workflow.list()) {
-      const { stdout } = await promisify(execFile)(
-        resolveTemporalProgram().path,
-        [
-          "workflow",
-          "show",
-          "--workflow-id",
-          workflowId,
-          "--run-id",
-          runId,
-          "--address",
-          site.temporal.address,
-          "-o",
-          "json",
-        ],
-        { maxBuffer: 64 * 1024 * 1024 },
-      );
+    for await (const { workflowId, history } of new Client({ connection }).workflow.list().intoHistories()) {
       count += 1;
-      parts.push(stdout);
-      for (const [, data = ""] of stdout.matchAll(/"data": "([A-Za-z0-9+/=]*)"/gu))
-        parts.push(Buffer.from(data, "base64").toString());
+      parts.push(payloadText(decryptedHistory(codecOf(site.folder), workflowId, history)));
     }
   } finally {
     await connection.close();

@@ -118,6 +118,16 @@ describe.skipIf(lacksPostgres)("a hosted database", () => {
     });
   });
 
+  it("verifies the certificate by default, unless the address is known to be loopback", async () => {
+    // The resolver reads this as 127.0.0.1. To Tenure it is a name, like that of another machine.
+    const remote = "hostaddr=127.1";
+    const remedy = (text: string) => ({ details: { remedy: expect.stringContaining(text) } });
+    await expect(encryptionOf(urlOf(remote, "tenure@localhost"))).rejects.toMatchObject(remedy("sslrootcert=FILE"));
+    await expect(encryptionOf(urlOf(remote, "tenure@localhost", plain))).rejects.toMatchObject(remedy("switch TLS on"));
+    expect(await encryptionOf(urlOf(`${remote}&sslrootcert=./ca.crt`, "tenure@localhost"))).toBe("tls");
+    expect(await encryptionOf(urlOf("", undefined, plain))).toBe("plain");
+  });
+
   it("finds the host that accepts writes, and again after a switchover", async () => {
     const setReadOnly = async (server: TestPostgres, value: string): Promise<void> => {
       const url = urlOf("", undefined, server);

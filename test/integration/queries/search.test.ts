@@ -78,7 +78,7 @@ test("secrets give no sign; services, unsearched devices and the time limit are 
     ],
   });
   expect(await find(api, "9000", { devices: "r2" })).toMatchObject({ total: 0, totalParameters: 0 });
-  const report = { unmanaged: [], warnings: [], excludedModules: ["other"], possibleSecrets: [] };
+  const report = { unmanaged: [], warnings: [], excludedModules: ["other"] };
   await recordScope(store, "d1", await store.documents.put(JSON.stringify({ report })));
   const { out, err } = await api.cli("search", "9000");
   expect(out).toContain("Found 1 node and 1 service parameter; searched 2 of 3 devices");

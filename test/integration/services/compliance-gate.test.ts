@@ -13,6 +13,8 @@ import { createRegistry } from "../../../worker/providers.ts";
 import { exportServices } from "../../../server/intent/services/lifecycle/export-services.ts";
 import { importDevice } from "../../support/api-lab.ts";
 import { body, commit, writesOf } from "../../support/graph-bodies.ts";
+import type { ComplianceFinding } from "../../../plan/documents/compliance-findings.ts";
+import { staleReason } from "../../../server/intent/compliance/plan-gate.ts";
 import { ServiceLab } from "../../support/service-lab.ts";
 
 afterEach(() => {
@@ -234,12 +236,15 @@ test("a providerConfig is checked on its devices, and is the origin of a violati
     registry: createRegistry(),
     approval: { author: "may-approve" },
   });
-  const { revision, rules, totals } = await complianceReport(new ComplianceChecks(context), { detail: "all" });
+  const { revision, rules, totals } = await complianceReport(new ComplianceChecks(context), {
+    detail: "all",
+    running: "false",
+  });
   expect(rules[0]?.results[0]).toMatchObject({ device: "o1", violations: [{ introduced: { revision } }] });
   expect(totals).toMatchObject({ fail: 1, pass: 1, unknown: 3, notApplicable: 0 });
   // The report has left its readings in the cache.
   await lab.record(jumbo("error"));
-  await complianceReport(new ComplianceChecks(context), { detail: "counts" });
+  await complianceReport(new ComplianceChecks(context), { detail: "counts", running: "false" });
   expect(await errorsOf(lab.compile(config(false)))).toEqual([]);
   expect(await errorsOf(lab.compile(setting("o2", "/interfaces/interface[name=eth2]/config/mtu", 900)))).toHaveLength(
     1,
@@ -270,7 +275,7 @@ test("a refresh and an upgrade cannot add a violation", async () => {
 test("a resource that has waited for its VRF cannot add a violation when it proceeds", async () => {
   const lab = await openResourceLab();
   const spec = { name: "eth1", mtu: 900, vrf: "red" };
-  await lab.record(yaml({ kind: "Interface", name: "i", targets: ["o1"], spec }));
+  await lab.record(yaml({ kind: "Interface", name: "i", targets: ["o1"], wait: true, spec }));
   await lab.record(yaml(rule({ resource: "Interface", condition: "value.mtu >= 1500" })));
   expect(await errorsOf(lab.compile(yaml({ kind: "VRF", name: "v", targets: ["o1"], spec: { name: "red" } })))).toEqual(
     containing("o1 Interface eth1: violates"),
@@ -316,4 +321,17 @@ test("rules are diffed, exported and removed like other documents", async () => 
   ]);
   await lab.commit(await lab.submit({ kind: "remove-definition", definition: "compliance.r" }));
   expect(await errorsOf(lab.compile(setting("r2", "/ports/port[name=a]/mtu", 1)))).toEqual([]);
+});
+
+test("a change that was approved with a warning of unread nodes before they refused plans is not stale", () => {
+  const warning = { rule: "r", severity: "warning", device: "r1", path: "/", message: "m", unknown: true } as const;
+  const node = { ...warning, severity: "error", path: "/lab:ports/port[name='a']" } as const;
+  const reason = (unread: readonly ComplianceFinding[], since: { readonly refusesUnread?: true } = {}) => {
+    const compliance = { accepted: { findings: [warning] }, counts: [{ rule: "r", count: 1 }], ...since };
+    const basis = { devices: [], services: [], definitions: [], compliance };
+    return staleReason({ rule: "r", findings: [warning, node], unread, takesValues: false }, { basis });
+  };
+  expect(reason([node])).toBeUndefined();
+  expect(reason([])).toContain(node.path);
+  expect(reason([node], { refusesUnread: true })).toContain(node.path);
 });

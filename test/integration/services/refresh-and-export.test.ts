@@ -5,6 +5,7 @@ import { Registry } from "prom-client";
 import { beforeEach, describe, expect, test } from "vitest";
 import { readServiceFiles } from "../../../client/cli/services/service-files.ts";
 import type { SubmissionDocument } from "../../../contract/documents.ts";
+import { dueServices } from "../../../server/integrations/sources/plans/due-services.ts";
 import { addStoreMetrics } from "../../../server/operations/system/store-metrics.ts";
 import { type TestApi, openTestApi } from "../../support/api-server.ts";
 import { body, commit, testFolder } from "../../support/graph-bodies.ts";
@@ -70,19 +71,33 @@ describe("refresh", () => {
     expect(await list()).not.toContain("not covered");
   });
 
-  test("a selector that matches nothing is refused by a put, emptied by a refresh and kept for later devices", async () => {
+  test("a selector that matches nothing is refused by a put and by a refresh, until it matches again", async () => {
     const files = definition("1", "h") + instance("s", "role=leaf");
     await lab.record(files);
     await lab.set("r1", { labels: { role: "spine" } });
     await expect(lab.compile(files)).rejects.toThrow();
-    await apply("refresh", "s");
-    expect(await api.store.service("s")).toMatchObject({ targets: [] });
-    expect(await lab.value("r1", HOSTNAME)).toBeUndefined();
-    expect(await list()).not.toContain("outdated");
-    expect((await lab.compile(files)).empty).toBe(true);
+    await expect(lab.compile({ refresh: ["s"] })).rejects.toThrow("selector role=leaf matches no device");
     await lab.set("r2", { labels: { role: "leaf" } });
     await apply("refresh", "--all");
-    expect(await lab.value("r2", HOSTNAME)).toBe("h");
+    expect([await lab.value("r1", HOSTNAME), await lab.value("r2", HOSTNAME)]).toEqual([undefined, "h"]);
+  });
+
+  test("--all, an upgrade and a sync leave out a service whose selector has lost its last device", async () => {
+    await lab.set("r2", { labels: { role: "spine" } });
+    await lab.record(definition("1", "h") + instance("s", "role=leaf") + instance("t", "role=spine"));
+    await lab.set("r1", { labels: { role: "typo" } });
+    await lab.add("r3", { labels: { role: "spine" } });
+    const warning = "service s is left out, because no device matches role=leaf";
+    const owned = { labels: ["role"], variables: [] };
+    const bindings = ["d-r1", "d-r3"].map((device) => ({ device, owned, dropped: owned }) as never);
+    expect(await dueServices(lab.context, bindings, await api.store.devices())).toMatchObject({
+      services: ["t"],
+      notes: [{ service: "s", kind: "left-out", message: expect.stringContaining("no device matches role=leaf") }],
+    });
+    expect(await apply("refresh", "--all")).toContain(warning);
+    await lab.record(definition("2", "i"));
+    expect(await apply("upgrade", "host", "--to", "2")).toContain(warning);
+    expect([await lab.value("r1", HOSTNAME), await lab.value("r3", HOSTNAME)]).toEqual(["h", "i"]);
   });
 
   test("uses the parameters at the time of the compile, with their spellings, and keeps the origin", async () => {

@@ -80,11 +80,11 @@ describe.concurrent("approval", () => {
     ["nothing", undefined],
     ["null", { encoding: "json/plain", data: "null" }],
     ["half", { encoding: "json/plain", data: '{"digest":"x"}' }],
-    ["unknown encoding", { encoding: "binary/other", data: "0101" }],
-    ["no JSON", { encoding: "json/plain", data: "{" }],
+    ["unknown encoding", { encoding: "binary/other", data: "0101" }, "unsigned"],
+    ["no JSON", { encoding: "json/plain", data: "{" }, "unsigned"],
   ] as const)(
     "a malformed signal (%s) becomes a refusal record and the workflow lives",
-    async ([title, payload], { expect }) => {
+    async ([title, payload, code = "bad-form"], { expect }) => {
       const name = `malformed-${title.replaceAll(" ", "-")}`;
       const handle = await waiting(name);
       const payloads =
@@ -97,7 +97,7 @@ describe.concurrent("approval", () => {
         signalName: Message.approve,
         input: { payloads },
       });
-      await until("the refusal is recorded", () => planOf(handle).refusals.includes("bad-form"));
+      await until("the refusal is recorded", () => planOf(handle).refusals.includes(code));
       await expect(decide(handle, Message.reject)).resolves.toMatchObject({ kind: "accepted", state: "rejected" });
       await expect(handle.result()).resolves.toMatchObject({ state: "rejected" });
     },

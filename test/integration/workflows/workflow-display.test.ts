@@ -17,7 +17,7 @@ afterAll(() => environment.end());
 
 const workflow = (id: string) => environment.client.workflow.getHandle(id);
 const device = (id: string) => environment.world.device(id);
-const denyLock = () => ({ kind: "busy", message: "lock denied" });
+const denyLock = () => ({ kind: "busy", message: "locked by 192.0.2.7", brief: "lock denied" });
 
 describe.concurrent("a plan", () => {
   test.for([
@@ -30,16 +30,16 @@ describe.concurrent("a plan", () => {
     device(`${name}-r2`).next("prepare", (proceed) => opened.then(proceed));
     const input = planInput({ name, devices: ["r1", "r2"], policy });
     const plan = await environment.approvedPlan({ ...input, options: { ...input.options, title: "Jumbo frames" } });
-    const retried = `- ${name}-r2: preparing (two-phase); **being retried**; prepare attempt 2 failed: lock denied`;
+    const retried = `- ${name}-r2: preparing (two-phase); **being retried**; prepare attempt 2 failed`;
     const details = await detailsWith(plan, retried, `${applied} of 2 devices applied, 0 failed, **1 being retried**`);
     expect(details).toContain(`**Plan ${name}**: Jumbo frames, by ada`);
     expect(details).toContain(`namespaces/default/workflows/${child}%2F${name})`);
     expect(await detailsOf(workflow(`${child}/${name}`))).toContain(retried);
     open();
     expect(await plan.result()).toMatchObject({ state: "applied" });
-    expect(await detailsOf(plan)).toContain(`- ${name}-r2: applied; prepare attempt 2 failed: lock denied`);
+    expect(await detailsOf(plan)).toContain(`- ${name}-r2: applied; prepare attempt 2 failed`);
     const timeline = await timelineOf(workflow(`${child}/${name}`));
-    const failure = `${name}-r2: lock denied`;
+    const failure = `${name}-r2: locked by 192.0.2.7`;
     expect(timeline.filter(({ summary }) => summary?.includes(`prepare ${name}-r2`))).toEqual([
       { kind: "activity", summary: `prepare ${name}-r2`, failure },
       { kind: "timer", summary: `wait before prepare ${name}-r2, attempt 2: lock denied` },
@@ -65,12 +65,12 @@ describe.concurrent("a plan", () => {
     expect(environment.world.log.filter((line) => line.startsWith("prepare merged-"))).toHaveLength(23);
     const rollout = await timelineOf(workflow("rollout/merged"));
     expect(rollout.filter(({ failure }) => failure)).toMatchObject([
-      { summary: expect.stringMatching(/^prepare .* more$/u), failure: "merged-r7: lock denied" },
+      { summary: expect.stringMatching(/^prepare .* more$/u), failure: "merged-r7: locked by 192.0.2.7" },
     ]);
     expect(rollout).toContainEqual({ kind: "timer", summary: "wait before batch 2 of 2" });
     const reads = await timelineOf(workflow("read/plan/merged"));
     expect(reads.flatMap(({ failure }) => failure ?? [])).toEqual(["plan merged-r8: no route"]);
-    expect(reads).toContainEqual({ kind: "timer", summary: "wait before plan merged-r8, attempt 2: no route" });
+    expect(reads).toContainEqual({ kind: "timer", summary: "wait before plan merged-r8, attempt 2" });
   });
 
   test("a confirm fails if it is unanswered, and if the device has rolled back", async () => {
@@ -83,21 +83,22 @@ describe.concurrent("a plan", () => {
     expect(await plan.result()).toMatchObject({ state: "partial" });
     expect((await timelineOf(workflow("apply/undone"))).filter(({ failure }) => failure)).toMatchObject([
       { summary: "confirm undone-r1", failure: "undone-r1: no route" },
-      { summary: "confirm undone-r1, attempt 2: no route", failure: "undone-r1: rolled-back" },
+      { summary: "confirm undone-r1, attempt 2", failure: "undone-r1: rolled-back" },
     ]);
   });
 
-  test("an error that is long and full of markup keeps its meaning, and stays text", async () => {
-    const message = `![x](y) <b>\n# ${"😀".repeat(10_000)}`;
+  test("an error is not quoted, and a title that is full of markup stays text", async () => {
+    const message = "cannot log in to 192.0.2.7 with env:EDGE";
     device("markup-r1").next("prepare", () => ({ kind: "busy", message }));
     device("markup-r1").next("prepare", () => ({ kind: "stale", message }));
-    const plan = await environment.approvedPlan(planInput({ name: "markup", devices: ["r1"] }));
+    const input = planInput({ name: "markup", devices: ["r1"] });
+    const plan = await environment.approvedPlan({ ...input, options: { ...input.options, title: "![x](y) <b>" } });
     expect(await plan.result()).toMatchObject({ state: "stale" });
-    const escaped = "`![x](y)` `<b>\\n#` 😀";
-    expect(await detailsOf(plan)).toContain(`prepare attempt 2 failed: ${escaped}`);
     const summaries = (await timelineOf(workflow("apply/markup"))).map(({ summary = "" }) => summary);
-    expect(summaries.filter((summary) => summary.includes(escaped))).toHaveLength(2);
-    expect(Math.max(...summaries.map((summary) => Buffer.byteLength(summary)))).toBeLessThanOrEqual(200);
+    const shown = [await detailsOf(plan), await detailsOf(workflow("apply/markup")), ...summaries].join("\n");
+    expect(shown).toContain("`![x](y)` `<b>`");
+    expect(shown).toContain("prepare attempt 2 failed");
+    expect(shown).not.toMatch(/192\.0\.2\.7|EDGE/u);
   });
 
   test("a malformed report is ignored", async () => {

@@ -1,5 +1,6 @@
 /** Plan laws 10 to 14, and the laws of a change. They judge the devices' writes and `status` by the reference model, and use no digest. */
 import type { OwedView } from "../../../contract/api/system/views.ts";
+import { CLI } from "../reference.ts";
 import { type Table, deviceOf, differing } from "../tables.ts";
 import {
   type Change,
@@ -15,6 +16,8 @@ import {
 /** What the product says of one change, over all its plans. */
 export interface Report {
   readonly status: string;
+  /** It needs attention because Tenure has not saved a device with drift. */
+  readonly isSaveWithheld: boolean;
   /** `tenure status` has one of its plans. */
   readonly isListed: boolean;
   /** The ids of the workflows that it should have, and that do not run. */
@@ -70,10 +73,14 @@ export function* restFaults(model: WeekModel, change: Change, report: Report): I
 }
 
 function* statusFaults(model: WeekModel, change: Change, report: Report): Iterable<string> {
-  const { status, isListed, missingWorkflows } = report;
+  const { status, isSaveWithheld, isListed, missingWorkflows } = report;
   const missing = lacking(change);
   for (const id of missingWorkflows) yield `change law 8: it is ${status}, but ${id} does not run`;
-  if ((status === "applied") !== (missing.length === 0))
+  // Only the CLI device saves separately.
+  if (isSaveWithheld && !(change.written.has(CLI) && change.touched.has(CLI)))
+    yield "change law 2: it is not saved, although nothing has changed since its review";
+  if (isSaveWithheld && !isListed) yield "change law 1: it is not saved, but status does not list it";
+  if (!isSaveWithheld && (status === "applied") !== (missing.length === 0))
     yield `change law 2: it is ${status}, and lacks [${missing.join()}]`;
   if (missing.length === 0 || change.isCancelled) return;
   const isReplaced = (device: string): boolean => model.desired[placeOn(change, device)] !== change.value;

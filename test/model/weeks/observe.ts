@@ -84,9 +84,10 @@ export function reportOf(product: Product, { whole, late }: ChangePlans, view: S
   const isOwn = ({ plan }: { readonly plan: string }): boolean =>
     [...whole, ...late].some((each) => each.plan === plan);
   const isWaiting = ({ state }: PlanSummary): boolean => state === "waiting";
-  const { id, status } = whole.at(-1)!.change!;
+  const { id, status, reason = "" } = whole.at(-1)!.change!;
   return {
     status,
+    isSaveWithheld: status === "needs-attention" && reason.includes("drift that nobody approved"),
     isListed: [...openPlans, ...pendingPlans, ...failedPlans, ...owed, ...spoiled].some(isOwn),
     missingWorkflows: workflowsOf(id, status, [...whole, ...late]).filter((each) => !product.hasRunningWorkflow(each)),
     owed: owed.filter(isOwn),

@@ -58,7 +58,9 @@ export function isRequestedWindow({ lasts }: ChangeStep, value: string): boolean
   return lasts !== undefined && Number(value) % 2 === 0;
 }
 
-export function windowTerms({ startsIn, lasts }: ChangeStep, today: number): object {
+/** An approval with only a start ends with its first window, so a step without an end gets a distant one. */
+export function windowTerms({ startsIn, lasts: stated }: ChangeStep, today: number): object {
+  const lasts = stated ?? (startsIn > 0 ? 300 : undefined);
   return {
     ...(startsIn > 0 && { at: openingOf(today + startsIn) }),
     ...(lasts !== undefined && { until: timeOf(today + startsIn + lasts - 1, HOURS.closes) }),

@@ -1,6 +1,6 @@
 /** Each walk that skips packed entries, against the same walk of a tree without any. */
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { itemsOf } from "../../../codec/items.ts";
 import { parseGoal } from "../../../codec/device-goal.ts";
 import { formatInstancePath } from "../../../model/path.ts";
@@ -9,10 +9,10 @@ import { plainValue } from "../../../model/value.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { isSameTree } from "../../../plan/apply/same-tree.ts";
 import { compareGoal } from "../../../plan/device/compare-device.ts";
+import { isSecretLeaf } from "../../../plan/device/device-profile.ts";
 import { plainDevice } from "../../../plan/device/device-words.ts";
 import { standardProfile } from "../../../plan/device/profile/standard-profile.ts";
 import { DesiredScope } from "../../../plan/device/scope/desired-scope.ts";
-import { possibleSecrets } from "../../../plan/device/secrets/possible-secrets.ts";
 import { sealSecrets } from "../../../plan/device/secrets/seal-secrets.ts";
 import { withoutReserved } from "../../../plan/device/without-nodes.ts";
 import { findManagementPath } from "../../../plan/management-path.ts";
@@ -70,9 +70,14 @@ const MODULE = `module m { yang-version 1.1; namespace "urn:m"; prefix m;
 const schema = valueOf(compileYang([{ name: "m", text: MODULE }], { implement: "all", features: "all" }));
 const treeOf = (entries) => packed(valueOf(parseGoal(schema, JSON.stringify({ "m:interface": entries }))));
 
-test.each([{ token: "x" }, { note: "$6$abcdef" }, { note: "a\n-----BEGIN PRIVATE KEY-----" }])(
+test.each([{ token: "x" }, { note: "$6$abcdef" }, { note: "ftp://a:b@c" }, { note: "a\n-----BEGIN PRIVATE KEY-----" }])(
   "a possible secret is found in a packed entry: %j",
-  (leaf) => expect(possibleSecrets(treeOf([{ name: "a", ...leaf }]), profile)).toHaveLength(1),
+  (leaf) => {
+    const isSecret = (node, text) => isSecretLeaf(profile, node, text);
+    const seal = vi.fn(({ type }) => ({ kind: "sealed", type, keyId: "k", hmac: "00" }));
+    sealSecrets(treeOf([{ name: "a", ...leaf }]), { isSecret, seal });
+    expect(seal).toHaveBeenCalledOnce();
+  },
 );
 
 test.each([

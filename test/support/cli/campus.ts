@@ -11,7 +11,7 @@ import { readRunning } from "../../../providers/cli/read-running.ts";
 import { Shell, matchesAny, rowsOf } from "../../../providers/cli/shell.ts";
 import { ShellDevice } from "../../../simulator/shell/shell-device.ts";
 import { ShellSession } from "../../../simulator/shell/shell-session.ts";
-import { cliModel } from "./dialects.ts";
+import { cliModel, withSentences } from "./dialects.ts";
 import { settingsOf } from "./frr-goals.ts";
 import { typedDevice } from "./typed-device.ts";
 
@@ -66,7 +66,7 @@ async function reach(model, shell, goal, written) {
   ok(unexpected.length === 0, `the device differs from the plan:\n${unexpected.join("\n")}\n${listed}`);
   const moves = model.operations(await readTree(model, shell), expected).filter(({ op }) => op === "move");
   ok(moves.length === 0, `the device has lines in another order ${listed}`);
-  return plan.value;
+  return withSentences(plan.value);
 }
 
 export async function readTree({ schema }, shell) {

@@ -2,6 +2,8 @@
 import { loadProfile } from "../../../client/cli/offline/profile-file.ts";
 import { dialectModule, dialectOf } from "../../../codec/cli/dialect.ts";
 import { configText } from "../../../codec/cli/print-lines.ts";
+import { mapOk } from "../../../model/diagnostic.ts";
+import { messagesOf } from "../../../model/coded-text.ts";
 import { getOrCreate } from "../../../model/grouped.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { plannedCommands } from "../../../plan/cli/planned-commands.ts";
@@ -26,7 +28,13 @@ export async function cliModel(name, daemons = [], ownPatterns = []) {
     compareGoal(to, from, { defaultsMode: "explicit", device: { ...plainDevice, quirks: profile.quirks } }).operations;
   const plan = (before, after) => {
     const tree = read(before);
-    return plannedCommands(tree, applyOperations(tree, operations(tree, read(after))));
+    return mapOk(plannedCommands(tree, applyOperations(tree, operations(tree, read(after)))), withSentences);
   };
   return { profile, schema, read, operations, plan, print: (tree) => configText(dialectOf(schema), tree.roots) };
+}
+
+/** Planned commands, with the sentence of each note in its place. */
+export function withSentences(plan) {
+  const notes = ["warnings", "affected", "unsure"].map((name) => [name, messagesOf(plan[name] ?? [])]);
+  return { ...plan, ...Object.fromEntries(notes) };
 }

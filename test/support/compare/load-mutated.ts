@@ -1,7 +1,7 @@
 /** The planner from sources that may have been changed: they are compiled in memory, and what they import besides is the real thing. */
 import { readFile } from "node:fs/promises";
 import { compileFunction } from "node:vm";
-import ts from "typescript";
+import { transformSync } from "esbuild";
 import type { Planner } from "./laws.ts";
 
 const ROOT = new URL("../../../", import.meta.url);
@@ -38,14 +38,14 @@ export function plannerOf(sources: Sources, imports: ReadonlyMap<string, object>
     if (known !== undefined) return known;
     const text = sources.get(file);
     if (text === undefined) throw new RangeError(`${file} is not among the sources`);
-    const exports = {};
-    loaded.set(file, exports);
-    const run = compileFunction(commonJsOf(text), ["exports", "require"]) as (
-      exports: object,
+    const module = { exports: {} };
+    const run = compileFunction(commonJsOf(text), ["module", "require"]) as (
+      module: object,
       require: (name: string) => object,
     ) => void;
-    run(exports, (name) => load(resolve(file, name)));
-    return exports;
+    run(module, (name) => load(resolve(file, name)));
+    loaded.set(file, module.exports);
+    return module.exports;
   };
   const [first = ""] = sources.keys();
   return (load(first) as { readonly compare: Planner }).compare;
@@ -56,8 +56,7 @@ const compiled = new Map<string, string>();
 function commonJsOf(text: string): string {
   let code = compiled.get(text);
   if (code === undefined) {
-    const { target, module } = { target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.CommonJS };
-    code = ts.transpileModule(text, { compilerOptions: { target, module } }).outputText;
+    code = transformSync(text, { loader: "ts", format: "cjs", banner: '"use strict";' }).code;
     compiled.set(text, code);
   }
   return code;

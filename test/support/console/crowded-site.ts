@@ -2,12 +2,14 @@
 import { tmpdir } from "node:os";
 import type { StartedSubmission } from "../../../contract/api/common.ts";
 import type { PlanSummary } from "../../../contract/api/plans/views.ts";
+import { SchemaCache } from "../../../graph/documents/typed-documents.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
 import type { Item } from "../../../model/item.ts";
 import type { Simulator } from "../../../simulator/simulator.ts";
 import { body, writesOf } from "../graph-bodies.ts";
 import { type Site, mtuService, startSite } from "../pipeline-site.ts";
 import { type RawApi, rawApi } from "../raw-api.ts";
+import { recordDesiredAsRead } from "../recorded-read.ts";
 
 export const AUTHOR = "network-automation-pipeline";
 export const APPROVER = "on-call-approver@example.net";
@@ -146,6 +148,7 @@ async function copyDevice(store: GraphStore, original: string, copies: readonly 
   const [record, desired] = [await store.device(original), await store.desiredDevice(original)];
   if (record?.moduleSet === undefined || desired === undefined) throw new Error("the device is not imported");
   const { moduleSet } = record;
+  const schema = await new SchemaCache((digest) => store.documents.getText(digest)).get(moduleSet);
   const devices = copies.map(({ name, site }, index) => ({ id: `d-stored${index}`, name, site, index }));
   for (const { id, name, site } of devices) {
     const device = { ...record, id, name, host: `${name}.invalid`, port: 830, labels: { role: "leaf", site } };
@@ -168,6 +171,7 @@ async function copyDevice(store: GraphStore, original: string, copies: readonly 
       const condition = conditionOf(index);
       const about = { subject: { kind: "device", id } as const, path: undefined, observation: undefined, revision };
       if (condition !== undefined) await store.recordCondition({ ...about, ...condition });
+      if (UNUSUAL.mtu.includes(index)) await recordDesiredAsRead(store, id, schema);
     }
   }
 }

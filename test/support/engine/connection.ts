@@ -1,4 +1,7 @@
-/** Temporal's gRPC service as the SDK's client sees it, answered by an engine. It has no histories, lists only running workflows, and cannot describe or change a Schedule. */
+/**
+ * Temporal's gRPC service as the SDK's client sees it, answered by an engine. It has no histories, lists only running
+ * workflows, and cannot describe or change a Schedule. Its methods cannot be replaced, so payloads are not encrypted.
+ */
 import { setTimeout as pause } from "node:timers/promises";
 import { status } from "@grpc/grpc-js";
 import type { Connection } from "@temporalio/client";
@@ -74,9 +77,11 @@ function serviceOf(engine: Engine) {
       return engine.start(start, request.workflowIdReusePolicy)?.run.info ?? refuse(status.ALREADY_EXISTS, "exists");
     },
     describeWorkflowExecution: ({ execution }: { execution: Target }) => describe(known(execution)),
-    getWorkflowExecutionHistory: ({ execution }: { execution: Target }) => ({
-      history: { events: [closeEvent(known(execution).end ?? refuse(status.UNIMPLEMENTED, "it has not ended"))] },
-    }),
+    getWorkflowExecutionHistory({ execution, waitNewEvent }: { execution: Target; waitNewEvent?: boolean }) {
+      const { end } = known(execution);
+      if (end === undefined && waitNewEvent) refuse(status.UNIMPLEMENTED, "it has not ended");
+      return { history: { events: end === undefined ? [] : [closeEvent(end)] } };
+    },
     signalWorkflowExecution(request: temporal.api.workflowservice.v1.ISignalWorkflowExecutionRequest) {
       const execution = running(request.workflowExecution);
       const { runId = execution.run.info.runId } = request.workflowExecution!;

@@ -92,7 +92,7 @@ function checkSessions(dice, versions, filter, answer) {
     ...session,
     at: answer.routing.findIndex((change) => change.sessions.some((each) => isSameSession(each, session))),
   }));
-  const filtered = sessions.filter(({ chain, at }) => chain.length > 0 || at >= 0);
+  const filtered = sessions.filter(({ chain, at, mayBeClosed }) => !mayBeClosed && (chain.length > 0 || at >= 0));
   const alike = Map.groupBy(filtered, ({ chain, family, at }) => JSON.stringify([chain, family, at]));
   return [...alike.values()].flatMap(([{ peer, direction, chain, family, at }]) => {
     const fateOf = (route) => fateFrom(...versions.map((filters) => chainAction(filters, chain, route)));

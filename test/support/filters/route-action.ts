@@ -121,6 +121,7 @@ function withSetting(route, text) {
 function mapAction(filters, map, route) {
   const settings = new Map();
   let first = 0;
+  let isDenied = false;
   for (const entry of map.entries) {
     if (entry.order < first) continue;
     const tested = routeAt(filters.platform, entry, settings, route);
@@ -128,18 +129,26 @@ function mapAction(filters, map, route) {
     if (matches === false) continue;
     if (matches === undefined || entry.clauses.some(({ text }) => /^(?:call|sub-route-map)/u.test(text)))
       return undefined;
-    if (entry.action === "deny") return "deny";
+    isDenied = entry.action === "deny";
+    const goesOn = isDenied && filters.platform !== "frr" && nextOrder(entry) !== undefined;
+    if (isDenied && !goesOn) return "deny";
+    // Only EOS is known to go on after a denial, and it is not known to keep that entry's settings.
+    if (goesOn && (filters.platform !== "eos" || entry.clauses.some(({ text }) => text.startsWith("set "))))
+      return undefined;
     applySettings(settings, entry, route);
     first = nextOrder(entry);
     if (first === undefined) return permitWith(settings);
-    if (filters.platform !== "frr" && !map.entries.some(({ order }) => order === first)) return undefined;
+    const namesTarget = entry.clauses.some(({ text }) => /^continue \d/u.test(text));
+    if (filters.platform !== "frr" && namesTarget && !map.entries.some(({ order }) => order === first))
+      return undefined;
   }
   // The platforms and their releases differ on a route that matches nothing after a jump.
-  return first === 0 ? "deny" : undefined;
+  return first === 0 || isDenied ? "deny" : undefined;
 }
 
 export function routeAction(filters, { kind, family, name }, route) {
   const filter = filters.get(kind, name, family);
+  if (filter === undefined && filters.lines.some((line) => /missing-policy .*deny/u.test(line))) return undefined;
   if (filter === undefined) return MISSING[filters.platform][kind];
   return kind === "route map" ? mapAction(filters, filter, route) : listAction(filters.platform, filter, route);
 }

@@ -51,6 +51,7 @@ function isActive(lines, family, isByDefault) {
 export function sessionFilters({ platform, lines }) {
   const all = neighborLines(lines);
   const isActiveByDefault = !lines.some((line) => line.includes("no bgp default ipv4-unicast"));
+  const hasDefault = lines.some((line) => /missing-policy .*deny|safe-ebgp-policy/u.test(line));
   const peers = Map.groupBy(
     all.filter(({ peer }) => isIP(peer) !== 0),
     ({ peer, vrf }) => `${peer} ${vrf}`,
@@ -67,7 +68,8 @@ export function sessionFilters({ platform, lines }) {
     if (!isActive([...inherited, ...own], family, isActiveByDefault)) return [];
     return ["in", "out"].map((direction) => {
       const chain = chainOf(platform, [...inherited, ...own], family, direction);
-      return { peer, vrf, family, direction, chain };
+      const hasMap = chain.some(({ kind }) => kind === "route map");
+      return { peer, vrf, family, direction, chain, mayBeClosed: hasDefault && !hasMap };
     });
   });
 }

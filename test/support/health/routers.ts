@@ -17,6 +17,7 @@ const BODIES = {
         container bgp { container global { container config { leaf as { type uint32; } } }
           container neighbors { list neighbor { key neighbor-address; leaf neighbor-address { type string; }
             container config { leaf enabled { type boolean; } leaf peer-as { type uint32; } }
+            container timers { container state { config false; leaf negotiated-hold-time { type uint16; } } }
             container state { config false; leaf session-state { type string; } leaf auth-password { type string; } } } } } } } } }`,
 };
 

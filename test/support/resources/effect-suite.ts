@@ -64,35 +64,15 @@ export function effectSuite(set: ModuleSet & { readonly family: FamilyName }): v
     ...(set.family === "srlinux" ? [] : allVlans),
     [routed(), routed({ enabled: false }), `${p1} is shut down`],
     [routed(), routed({ ipv4: ["192.0.2.3/24"] }), `${p1} loses address 192.0.2.2/24`],
-    [peer(edge), peer({}), "peer 192.0.2.1 now accepts all routes", "now accepts any IPv4 route other than 10.0.0.0/8"],
-    [
-      peer({}),
-      peer(edge),
-      "peer 192.0.2.1 now uses import policy edge",
-      "no longer accepts any IPv4 route other than 10.0.0.0/8",
-    ],
+    [peer(edge), peer({}), "now accepts any IPv4 route other than 10.0.0.0/8"],
+    [peer({}), peer(edge), "no longer accepts any IPv4 route other than 10.0.0.0/8"],
     [peer(edge), peer({ ...edge, enabled: false }), "peer 192.0.2.1 is shut down"],
     [peer({ addressFamilies: ["ipv4", "ipv6"] }), peer({}), "peer 192.0.2.1 no longer exchanges IPv6 routes"],
-    [
-      peer(edge),
-      peer(edge, [{ name: "10", action: "accept" }]),
-      "now accepts any IPv4 route other than 10.0.0.0/8",
-      "peer 192.0.2.1 now accepts all routes",
-    ],
-    [peer(edge), peer(edge, []), "no longer accepts 10.0.0.0/8", "peer 192.0.2.1 no longer accepts any routes"],
-    [
-      peer(edge),
-      peer(edge, some, { prefix: "0.0.0.0/0", le: 32 }),
-      "now accepts any IPv4 route other than 10.0.0.0/8",
-      "peer 192.0.2.1 now accepts all routes",
-    ],
+    [peer(edge), peer(edge, [{ name: "10", action: "accept" }]), "now accepts any IPv4 route other than 10.0.0.0/8"],
+    [peer(edge), peer(edge, []), "no longer accepts 10.0.0.0/8"],
+    [peer(edge), peer(edge, some, { prefix: "0.0.0.0/0", le: 32 }), "now accepts any IPv4 route other than 10.0.0.0/8"],
     [peer(edge), peer(edge).slice(0, -1), "peer 192.0.2.1 is removed"],
-    [
-      peer({}, preferAll),
-      peer(edge, preferAll),
-      "peer 192.0.2.1 now uses import policy edge",
-      'now applies "set local preference 200" to any IPv4 route',
-    ],
+    [peer({}, preferAll), peer(edge, preferAll), 'now applies "set local preference 200" to any IPv4 route'],
     [peer({ multihop: 3 }), peer({}), "peer 192.0.2.1 loses multihop TTL 3"],
     [acl([p1]), acl([]), "now permits any traffic from outside 10.0.0.0/8"],
     [acl([]), acl([p1]), "no longer permits any traffic from outside 10.0.0.0/8"],
@@ -157,16 +137,15 @@ export function effectSuite(set: ModuleSet & { readonly family: FamilyName }): v
     expect(effects).toEqual([]);
   });
 
-  test("a new peer without policies is reported, but no operation is disruptive", async () => {
-    expect((await change(peer(edge).slice(0, -1), peer({ exportPolicy: "edge" }))).effects).toEqual([
-      { kind: "BGPPeer", message: "new peer 192.0.2.1 accepts all routes", operations: [] },
-    ]);
-  });
-
-  test("a peer without an export policy is said to get BGP routes", async () => {
-    expect((await change(peer(edge).slice(0, -1), peer(edge))).effects.map(({ message }) => message)).toEqual([
-      expect.stringMatching(/^new peer 192.0.2.1 advertises all BGP routes$/u),
-    ]);
+  test("a new peer has its findings and may open, but no operation is disruptive or resets a session", async () => {
+    const { effects, newPeers } = await change(peer(edge).slice(0, -1), peer(edge));
+    expect(effects).toMatchObject(
+      [/^now accepts 10.0.0.0\/8$/u, /^now advertises any IPv4 route/u].map((finding) => ({
+        operations: [],
+        filter: { findings: [expect.stringMatching(finding)], mayOpen: true },
+      })),
+    );
+    expect(newPeers).toContainEqual(expect.stringContaining("192.0.2.1"));
   });
 
   test("a new internal peer is reported only if it lacks the filter of the others", async () => {
@@ -177,14 +156,18 @@ export function effectSuite(set: ModuleSet & { readonly family: FamilyName }): v
     expect(await messages(bgp, second)).toEqual([]);
     expect(await messages(peer(client), second)).toEqual([]);
     expect(await messages(peer({ peerAs: 65001, ...edge }), second)).toEqual([]);
-    expect(await messages(peer({ ...client, ...edge }), second)).toEqual(["new peer 192.0.2.3 accepts all routes"]);
+    expect(await messages(peer({ ...client, ...edge }), second)).toEqual([
+      expect.stringContaining("(new session), used by peer 192.0.2.3 (ipv4 in): now accepts any IPv4 route"),
+    ]);
   });
 
   test("case 328: a new address that its subnet reserves is reported, but no operation is disruptive", async () => {
     const reserved = routed({ ipv6: ["2001:db8:7::/64", "2001:db8:8::/127"] });
     const message = `${p1} gets 2001:db8:7::/64, which is the subnet-router anycast address of its subnet`;
     for (const before of [routed(), routed().slice(1)])
-      expect((await change(before, reserved)).effects).toEqual([{ kind: "Interface", message, operations: [] }]);
+      expect((await change(before, reserved)).effects).toEqual([
+        { kind: "Interface", code: "reserved-address", values: [p1, "2001:db8:7::/64"], message, operations: [] },
+      ]);
     const more = routed({ ipv6: ["2001:db8:7::/64", "2001:db8:8::/127", "2001:db8:9::1/64"] });
     expect((await change(reserved, more)).effects).toEqual([]);
   });

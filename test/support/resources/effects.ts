@@ -1,4 +1,5 @@
 /** The effects and management access of a change from one configuration to another. */
+import { formatInstancePath } from "../../../model/path.ts";
 import type { Schema } from "../../../model/schema.ts";
 import type { DataTree } from "../../../model/tree.ts";
 import { applyOperations } from "../../../plan/compare/apply-operations.ts";
@@ -39,6 +40,7 @@ export function changeOf(
   return {
     operations: operations.map(operationPath),
     effects: withoutHarmless(sectionEffects(meaning, operations)),
+    newPeers: meaning.filters.newPeers?.map(formatInstancePath),
     management: classifyOperations(operations, { ...noImpactRules, managementPaths })
       .filter(({ impact }) => impact === "management-path")
       .map(operationPath),

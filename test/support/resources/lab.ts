@@ -29,10 +29,12 @@ import { readSubmission } from "../../../services/documents/documents.ts";
 import { resourcesOn } from "../../../services/instance-details.ts";
 import { type Proposal, type PutInstance, propose } from "../../../services/ownership/propose.ts";
 import type { Explanation } from "../../../services/ownership/explanation.ts";
-import { type MemoryDevice, presentInMemory } from "../../../services/put/memory/present-in-memory.ts";
+import { offlinePools } from "../../../services/pools/offline-pools.ts";
+import { type MemoryDevice, canonicalText, presentInMemory } from "../../../services/put/memory/present-in-memory.ts";
 import { requestInMemory } from "../../../services/put/memory/request-in-memory.ts";
+import { guardedPut } from "../../../services/put/guarded-put.ts";
 import type { PresentState } from "../../../services/put/present-state.ts";
-import type { PutRequest } from "../../../services/put/put-request.ts";
+import { type PutRequest, guardedRequest } from "../../../services/put/put-request.ts";
 import { type ProposedPut, compilePut, put } from "../../../services/put/put.ts";
 import { observeChange } from "../../../services/ownership/observe-change.ts";
 import { acceptBody } from "../ownership-state.ts";
@@ -61,6 +63,8 @@ export class ResourceLab {
   repair = true;
   /** A put removes the services that it does not define. */
   prune = false;
+  /** A put has the refusals of a user's put. The tests of mappings do without them. */
+  isGuarded = false;
   /** Tenure connects to it. */
   address: string | undefined;
   profile: DeviceProfile | undefined;
@@ -238,7 +242,9 @@ export class ResourceLab {
   #present(): PresentState {
     const accessOf = () => ({ address: this.address, profile: () => this.profile });
     const targets = this.devices.map((name) => this.#target(name));
-    return { ...presentInMemory(this.#state, targets), accessOf };
+    const pools: PresentState["pools"] = ({ given }) =>
+      Promise.resolve(valueOf(offlinePools(given, this.#state, this.#schemas(), canonicalText)));
+    return { ...presentInMemory(this.#state, targets), accessOf, pools };
   }
 
   #schemas(): ReadonlyMap<string, Schema> {
@@ -255,7 +261,8 @@ export class ResourceLab {
   async #propose(documents: Documents): Promise<Result<ProposedPut>> {
     const present = this.#present();
     const request = await this.#request(documents, present);
-    return request.kind === "ok" ? put(request.value, present) : request;
+    if (request.kind === "error") return request;
+    return this.isGuarded ? guardedPut(guardedRequest(request.value), present) : put(request.value, present);
   }
 
   accept({ body, warnings = [], explanations }: Proposal): void {

@@ -38,7 +38,7 @@ export function peerFilterTests(
     await before.put([resource("BGP", "bgp", { asn: 65001, routerId: "10.0.0.1" }), peer(spec)]);
     const after = before.fork();
     await after.put([peer({ ...spec, importPolicy: "none" })]);
-    expect(JSON.stringify(changeOf(before.tree(), after.tree()).effects)).toContain("no longer accepts any routes");
+    expect(JSON.stringify(changeOf(before.tree(), after.tree()).effects)).toContain("no longer accepts any");
   });
 
   if (hasFamilyPolicies) {

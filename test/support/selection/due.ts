@@ -1,32 +1,33 @@
 /** Decides whether the last green run of a campaign still holds. */
 import { matches } from "./globs.ts";
 import type { Repository } from "./repository.ts";
-import { type Area, changedAreas } from "./select.ts";
 
 export interface Campaign {
   readonly name: string;
   readonly command: string;
-  readonly areas: readonly string[];
-  /** Further files that it depends on, such as its own tests. */
-  readonly paths: readonly string[];
+  /** The files whose faults it is meant to find, and its own tests. */
+  readonly judges: readonly string[];
+  /** The dependencies whose behaviour it checks. */
+  readonly packages?: readonly string[];
+  /** It runs only if it is named. */
+  readonly isForRelease?: true;
 }
 
 /** Undefined if the run at `commit` still holds for the working tree. */
 export function reasonToRun(
-  campaign: Campaign,
+  { judges, packages = [] }: Campaign,
   commit: string | undefined,
-  { areas, repository }: { readonly areas: readonly Area[]; readonly repository: Repository },
+  repository: Repository,
 ): string | undefined {
   if (commit === undefined) return "no green run is recorded";
   if (!repository.hasCommit(commit)) return `this clone lacks the commit of its last green run, ${commit}`;
-  if (dependenciesOf(repository, commit) !== dependenciesOf(repository)) return "a dependency has changed";
-  const changed = repository.changedSince(commit);
-  const own = areas.filter(({ name }) => campaign.areas.includes(name));
-  const [inArea] = changedAreas(own, changed).values();
-  const path = inArea ?? changed.find((each) => matches(each, campaign.paths));
-  return path && `${path} has changed`;
+  const [then, now] = [dependenciesOf(repository, commit), dependenciesOf(repository)];
+  const changed =
+    packages.find((name) => then[name] !== now[name]) ??
+    repository.changedSince(commit).find((path) => matches(path, judges));
+  return changed && `${changed} has changed`;
 }
 
-function dependenciesOf(repository: Repository, commit?: string): string {
-  return JSON.stringify(JSON.parse(repository.read("package.json", commit) ?? "{}").dependencies);
+function dependenciesOf(repository: Repository, commit?: string): Readonly<Record<string, string>> {
+  return JSON.parse(repository.read("package.json", commit) ?? "{}").dependencies ?? {};
 }

@@ -33,6 +33,18 @@ export class Repository {
     return execFileSync("git", ["rev-parse", "HEAD"], this.#options()).trim();
   }
 
+  /** The commits of HEAD that this one lacks, the newest first. */
+  commitsSince(commit: string): readonly string[] {
+    return execFileSync("git", ["rev-list", `${commit}..HEAD`], this.#options())
+      .split("\n")
+      .filter(Boolean);
+  }
+
+  /** HEAD, unless the working tree differs from it. */
+  cleanHead(): string | undefined {
+    return this.#paths("status", "--porcelain").length === 0 ? this.head() : undefined;
+  }
+
   /**
    * The paths at which the working tree differs from a commit. A moved file counts at both paths. A TypeScript file
    * does not count if only its comments, types or layout differ.

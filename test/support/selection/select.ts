@@ -63,7 +63,7 @@ export function selectQuickly(project: Project, changed: readonly string[]): rea
   return sorted([...tests, ...changedTests]);
 }
 
-export function changedAreas(areas: readonly Area[], changed: readonly string[]): ReadonlyMap<string, string> {
+function changedAreas(areas: readonly Area[], changed: readonly string[]): ReadonlyMap<string, string> {
   const found = areas.map(({ name, sources }) => [name, changed.find((path) => matches(path, sources))]);
   return new Map(found.filter(([, path]) => path !== undefined));
 }

@@ -17,7 +17,7 @@ import { withApprovedAccess } from "../../../services/dialects/translate-impact.
 import { Translation } from "../../../services/dialects/translation.ts";
 import { valueOf } from "../../support/results.ts";
 
-const isSecret = ({ extensions }) => extensions.some(({ name }) => name === "secret");
+const isSecret = ({ extensions }, text = "") => text.includes("@") || extensions.some(({ name }) => name === "secret");
 const seal = ({ type, text }, path) => ({ kind: "sealed", type, keyId: path, hmac: text });
 const reveal = ({ keyId, hmac }, path) => (keyId === path ? hmac : "of another place");
 
@@ -213,4 +213,15 @@ test.each([
   const { items } = translated(TAKEN, [], GENERAL, SPECIFIC);
   const nodes = "read" in reader ? withoutPauses(reader.read({ items })).nodes : [];
   expect(nodes.map(({ value }) => String(value))).toEqual(values);
+});
+
+test("a value that is a secret by its form stays encrypted in a line that moves", () => {
+  const from = model("port <name> %block\n  note {text} %name=earlier");
+  const to = model("port <name> %block\n  note {text}");
+  const items = itemsOf(from.read("port 1\n note ftp://ops:example@host"));
+  const translation = new Translation({ from, to, moduleSet: "b", isSecret, seal, reveal }, items);
+  const secret = items.find((item) => item.value?.kind === "sealed");
+  const moved = translation.move(secret.path).targets.flatMap((line) => translation.nodesOf(line));
+  for (const nodes of [[...translation.items.values()], moved])
+    expect(nodes.flatMap(({ value }) => value?.kind ?? [])).toEqual(["sealed"]);
 });

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { dialectOf } from "../../../codec/cli/dialect.ts";
 import { commandsBetween } from "../../../plan/cli/commands.ts";
 import { cliHiddenState } from "../../../plan/device/profile/cli-hidden-state.ts";
-import { cliModel } from "../../support/cli/dialects.ts";
+import { cliModel, withSentences } from "../../support/cli/dialects.ts";
 import { valueOf } from "../../support/results.ts";
 
 const { schema, read } = await cliModel("frr");
@@ -19,7 +19,7 @@ function planned(before, after, release = "8.4.4") {
   const onRelease = (config) => read(`frr version ${release}\n${config}`);
   const plan = valueOf(commandsBetween(dialectOf(schema), onRelease(before), onRelease(after)));
   const settings = plan.commands.filter(({ mode }) => mode === "stays");
-  return { ...plan, settings, sent: settings.map(({ text }) => text) };
+  return { ...withSentences(plan), settings, sent: settings.map(({ text }) => text) };
 }
 
 test("only a new rd in an existing instance follows a temporary one", () => {

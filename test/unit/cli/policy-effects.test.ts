@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { dialectOf } from "../../../codec/cli/dialect.ts";
 import { commandLines, commandsBetween, undoCommands } from "../../../plan/cli/commands.ts";
 import { statusRows } from "../../../providers/cli/read-status.ts";
-import { effectMessages } from "../../../services/resources/read-change.ts";
+import { changeReader, effectMessages } from "../../../services/resources/read-change.ts";
 import { cliModel } from "../../support/cli/dialects.ts";
 import { valueOf } from "../../support/results.ts";
 
@@ -73,8 +73,8 @@ test.each([
 test("a profile without a refresh command says that one is needed", () => {
   const policy = { ...dialect.policy, peers: { ...dialect.policy.peers, refresh: { bindings: true } } };
   const goal = frr.read(CONFIG.replace("OWN out", "INNER out"));
-  expect(valueOf(commandsBetween({ ...dialect, policy }, frr.read(CONFIG), goal)).warnings).toEqual([
-    expect.stringContaining("only after a soft refresh of peer 10.0.0.2"),
+  expect(valueOf(commandsBetween({ ...dialect, policy }, frr.read(CONFIG), goal)).warnings).toMatchObject([
+    { code: "manual-refresh", message: expect.stringContaining("only after a soft refresh of peer 10.0.0.2") },
   ]);
 });
 
@@ -129,10 +129,6 @@ router bgp 1
 ${settings.map((setting) => `  neighbor 10.0.0.1 ${setting}`).join("\n")}`;
 
 test.each([
-  ["route-map SOME out", "route-map ALL out", ["all routes will pass"]],
-  ["route-map SOME out", "route-map MOST out", ["all routes that no entry denies will pass"]],
-  ["route-map SOME out", "weight 1", ["no routes will pass"]],
-  ["route-map ALL out", "route-map MOST out", []],
   ["weight 1", "maximum-prefix 5", ["the session drops"]],
   ["maximum-prefix 9", "maximum-prefix 5", ["the session drops"]],
   ["maximum-prefix 5", "maximum-prefix 9", ['only in that case, run "clear bgp ipv4 unicast 10.0.0.1"']],
@@ -141,6 +137,37 @@ test.each([
 ])("the warnings for a peer that goes from %j to %j", (old, next, expected) => {
   const plan = valueOf(frr.plan(withPeer(old), withPeer(next)));
   expect(plan.warnings).toEqual(expected.map((text) => expect.stringContaining(text)));
+});
+
+test.each([
+  ["route-map ALL out", "now advertises any IPv4 route without tag 1"],
+  ["route-map MOST out", "now advertises any IPv4 route without tag"],
+  ["weight 1", "no longer advertises any IPv4 route with tag 1"],
+])("a peer that gets %j has one warning", (next, finding) => {
+  const sides = [withPeer("route-map SOME out"), withPeer(next)];
+  expect([...valueOf(frr.plan(...sides)).warnings, ...warnings(...sides)]).toEqual([expect.stringContaining(finding)]);
+});
+
+const AVOIDED = "so traffic will avoid this router where it has another path";
+
+test.each([
+  ["frr", "", "interface e1\n shutdown", ["e1 is shut down"]],
+  ["frr", "interface e1\n shutdown", "", []],
+  ["frr", "router bgp 1", " bgp graceful-shutdown", [`BGP starts a graceful shutdown, ${AVOIDED}`]],
+  ["frr", "router ospf", " max-metric router-lsa administrative", [`OSPF advertises the maximum metric, ${AVOIDED}`]],
+  ["frr", "router ospf", " max-metric router-lsa on-startup 60", []],
+  ["frr", "router isis A", " set-overload-bit", [`IS-IS sets the overload bit, ${AVOIDED}`]],
+  ["cisco-ios-cli", "router ospf 1", " max-metric router-lsa", [`OSPF advertises the maximum metric, ${AVOIDED}`]],
+  ["cisco-ios-cli", "router ospf 1", " shutdown", ["router ospf 1 is shut down"]],
+  ["cisco-ios-cli", "interface Loopback1", " shutdown", ["Loopback1 is shut down"]],
+  ["arista-eos-cli", "router isis A", " set-overload-bit", [`IS-IS sets the overload bit, ${AVOIDED}`]],
+  ["arista-eos-cli", "router isis A", " set-overload-bit on-startup 60", []],
+])("on %s, after %j, adding %j is disruptive: %j", async (name, block, line, expected) => {
+  const { profile, read } = await cliModel(name);
+  const after = line === "" ? "" : `${block}\n${line}`;
+  const { effects } = changeReader(profile)(read(block), read(after));
+  const outages = effects.filter(({ kind, paths }) => ["outage", "Interface"].includes(kind) && paths.length > 0);
+  expect(outages.map(({ message }) => message)).toEqual(expected);
 });
 
 test("a peer has its default route while its filters change", () => {

@@ -112,7 +112,33 @@ test("a refused command for counts leaves the sessions of IOS known, and their c
   expect(tables["bgp-sent"]).toContain('refused "show bgp vpnv4 unicast all neighbors"');
 });
 
-test("the health checks of IOS ask for counts only when they need them", async () => {
+test("a named check and the state check send each command once, and skipReads stops only the state check", async () => {
+  const { shell } = await loadProfile("cisco-ios-cli");
+  const sent = [];
+  const run = async (command) => {
+    sent.push(command);
+    return IOS[command];
+  };
+  const source = cliTableSource(shell, run);
+  expect(await source("bgp", "named")()).toEqual(await source("bgp")());
+  expect(sent).toEqual(["show ip bgp all neighbors"]);
+  const skipping = cliTableSource(shell, run, ["state"]);
+  await expect(skipping("bgp")()).rejects.toThrow("skipReads");
+  expect(await skipping("bgp", "named")()).toHaveLength(2);
+});
+
+test("a named check takes the entries that it understands, each with its own VRF", async () => {
+  const patterns = ["^peer (?<name>.+)", "^ state (?<state>.+)", "^ vrf (?<vrf>.+)"];
+  const output = "peer 192.0.2.1\n state Established\n vrf red\npeer 192.0.2.2\npeer 192.0.2.3\n state Idle\n";
+  const source = cliTableSource({ bgp: { command: "show peers", patterns } }, async () => output);
+  await expect(source("bgp")()).rejects.toThrow("peer 192.0.2.2");
+  expect(await source("bgp", "named")()).toEqual([
+    { key: "192.0.2.1 vrf red", value: "established" },
+    { key: "192.0.2.3", value: "idle" },
+  ]);
+});
+
+test("the status of IOS asks for counts only when they are needed", async () => {
   const { profile, schema } = await cliModel("cisco-ios-cli");
   const sent = [];
   const shell = scriptedShell(profile, (line) => {

@@ -59,13 +59,14 @@ test("case 155: gnmic output is read", async () => {
 
 test("path and service compile apply the profile's secret rules", async () => {
   const path = "/box:sys/user[name='a']/password";
+  lab.write("clear.yaml", "kind: device-profile\nname: c\nsecrets: [{ leaf: password, returned: clear }]\n");
   lab.write("s.yaml", "kind: device-profile\nname: s\nsecrets: [{ leaf: password, returned: stable }]\n");
   lab.write("service.yaml", setting(path, "medlar"));
   expect((await run(`path --from instance --to gnmi --profile s.yaml ${path}`)).err).toContain("secret");
-  expect((await run("service compile service.yaml")).out).toContain("medlar");
-  const { out } = await run("service compile --profile s.yaml service.yaml");
-  expect(out).toContain("secret this-run");
-  expect(out).not.toContain("medlar");
+  expect((await run("service compile --profile clear.yaml service.yaml")).out).toContain("medlar");
+  const { err } = await run("service compile --profile s.yaml service.yaml");
+  expect(err).toContain("[rule-secret-literal]");
+  expect(err).not.toContain("medlar");
 });
 
 test("an error reply is not an empty configuration, and a reply saved from the CLI is unwrapped", async () => {

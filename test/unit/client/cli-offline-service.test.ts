@@ -61,7 +61,7 @@ describe("what the instances yield", () => {
     const [head, , device, , ...rows] = out.split("\n").map((line) => line.replaceAll(/ {2,}/g, "  "));
     expect([head, device]).toEqual(["service core, definition uplink 1: consistent", "device r1"]);
     expect(rows.slice(0, 11)).toEqual([
-      "  owns  /lab-net:net/port[name='e0']  node  delete  core  uplink.yaml:6:5",
+      "  owns  /lab-net:net/port[name='e0']  node  keep  core  uplink.yaml:6:5",
       "  owns  /lab-net:net/port[name='e0']/mtu = 9000  node  delete  core  uplink.yaml:8:12",
       "  owns  /lab-net:net/uplink = e0  node  keep  core  uplink.yaml:10:12",
       "  depends  /lab-net:net/hostname  node  delete  core  uplink.yaml:12:5",

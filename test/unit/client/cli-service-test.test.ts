@@ -183,7 +183,7 @@ test("the tests of examples/customer pass", async () => {
 });
 
 describe("case 234: a waiting service", () => {
-  const waiting = "{kind: Interface, name: w, targets: [r1], spec: {name: Ethernet9, vrf: NOPE}}";
+  const waiting = "{kind: Interface, name: w, targets: [r1], wait: true, spec: {name: Ethernet9, vrf: NOPE}}";
   const yang = join(lab.folder, "small");
   for (const { name, text } of SMALL_MODULES) lab.write(`small/${name}`, text);
 

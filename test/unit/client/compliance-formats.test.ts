@@ -63,8 +63,8 @@ test("the text has the worst results first, and the verdict last", () => {
       not applicable  r6: no ports
 
     Drifted, so the running configuration differs: r3
-    To check the running configuration: tenure compliance --running
-    Not compliant: 1 fail, 1 unknown, 3 pass, 1 not applicable, 1 violation waived.
+    To check the running configuration: tenure compliance
+    Not compliant (desired state only): 1 fail, 1 unknown, 3 pass, 1 not applicable, 1 violation waived.
     "
   `);
 });

@@ -7,13 +7,10 @@ import { VERSION_HEADER } from "../../../contract/api/protocol.ts";
 import { packageVersion } from "../../../runtime/package-version.ts";
 import { runInProcess } from "../../support/run-cli.ts";
 
-async function serve(
-  version: string | undefined,
-  replies: Record<string, object> = {},
-): Promise<Record<string, string>> {
+async function serve(version: string, replies: Record<string, object> = {}): Promise<Record<string, string>> {
   const server = createServer(({ url = "" }, response) => {
     const body = replies[url.replace(/\?.*/u, "")];
-    response.writeHead(body ? 200 : 404, { connection: "close", ...(version && { [VERSION_HEADER]: version }) });
+    response.writeHead(body ? 200 : 404, { connection: "close", [VERSION_HEADER]: version });
     response.end(JSON.stringify(body ?? { code: "unknown-route", message: "unknown route" }));
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
@@ -25,24 +22,24 @@ it("names no version if both are the same", async () => {
   expect((await runInProcess(["pool", "list"], await serve(packageVersion()))).err).toBe("error: unknown route\n");
 });
 
-it("asks an old server for its version, and shows no stack for a reply that lacks a field", async () => {
-  const server = await serve(undefined, { "/v1/health": { version: "0.4.0" }, "/v1/definitions": [{}] });
+it("names both releases, and shows no stack for a reply that lacks a field", async () => {
+  const server = await serve("0.29.0", { "/v1/definitions": [{}] });
   const { code, err } = await runInProcess(["definition", "list"], server);
   expect(code).toBe(1);
-  expect(err).toMatch(/^error: cannot use the server's reply.*\n.*the server is 0\.4\.0.*Upgrade the server\.\n$/u);
+  expect(err).toMatch(/^error: cannot use the server's reply.*\n.*the server is 0\.29\.0.*same release for both\.\n$/u);
 });
 
 it("prints the id of a plan that it created and cannot show", async () => {
   const plan = { plan: "p-abcdefgh", digest: "d", proposal: "p" };
-  const server = await serve("100.0.0", {
+  const server = await serve("0.29.0", {
     "/v1/plans": { submission: "s" },
     "/v1/submissions/s": { kind: "planned", plan },
   });
   const argv = ["plan", "create", "--device", "r1"];
-  expect((await runInProcess(argv, server)).err).toMatch(/Plan p-abcdefgh was created.*\n.*Upgrade the CLI/u);
+  expect((await runInProcess(argv, server)).err).toMatch(/Plan p-abcdefgh was created.*\n.*Use the same release/u);
   expect(JSON.parse((await runInProcess([...argv, "--json"], server)).err)).toMatchObject({
     code: "unknown-route",
     createdPlan: "p-abcdefgh",
-    versions: { cli: packageVersion(), server: "100.0.0" },
+    versions: { cli: packageVersion(), server: "0.29.0" },
   });
 });

@@ -4,7 +4,14 @@ import { parse } from "yaml";
 import { z } from "zod";
 import { displayedSchema } from "../../../console/pages/services/form/form-schema.ts";
 import { integerValue, yamlText, yamlValue } from "../../../console/pages/services/form/form-values.ts";
-import { SOURCE, documentOf, draftOf, problemsOf } from "../../../console/pages/services/form/instance-draft.ts";
+import {
+  SOURCE,
+  consentsOf,
+  documentOf,
+  draftOf,
+  problemsOf,
+  withConsent,
+} from "../../../console/pages/services/form/instance-draft.ts";
 import { fieldTitle, kindSchema } from "../../../console/pages/services/form/kind-schema.ts";
 import { parameterValidator } from "../../../console/pages/services/form/validator.ts";
 import { CORE_KINDS } from "../../../resources/kinds.ts";
@@ -45,6 +52,22 @@ test("an unchanged draft gives the stored document, and holds no secret among it
   expect(documentOf(draft)).toBe(STORED);
   expect(JSON.stringify(draft.parameters)).not.toMatch(/hunter2|123456|swordfish|abcdefgh/u);
   expect(JSON.stringify(draft.parameters)).toContain("env:BOB");
+});
+
+test("a resource can ask to wait, and a peer also to pass all routes", () => {
+  const text = "kind: BGPPeer\nname: p\ntargets: [r1]\nwait: true\nspec: { address: 192.0.2.1, peerAs: 64511 }\n";
+  const peer = draftOf({
+    definition: { name: "BGPPeer", version: "1" },
+    schema: {},
+    secretParameters: [],
+    instance: { text },
+  });
+  expect([peer, edit("kind: VRF\n"), edit(STORED)].map(consentsOf)).toEqual([["allRoutes", "wait"], ["wait"], []]);
+  expect(parse(documentOf({ ...peer, ...withConsent(peer, "allRoutes", true) }))).toEqual({
+    ...parse(text),
+    allRoutes: true,
+  });
+  expect(parse(documentOf({ ...peer, ...withConsent(peer, "wait", false) }))).not.toHaveProperty("wait");
 });
 
 test("a secret moves with its list entry", () => {

@@ -1,5 +1,6 @@
 /** What an edit does to the access lists of IOS and EOS. */
 import { describe, expect, test } from "vitest";
+import { comparedPaths } from "../../../services/filters/filter-effects.ts";
 import { cliModel } from "../../support/cli/dialects.ts";
 import { brief, editor } from "../../support/cli/filter-edits.ts";
 
@@ -167,9 +168,19 @@ interface GigabitEthernet2
 describe("the end of an IPv6 list", () => {
   const rule = "permit tcp any any eq 22";
 
-  test("an explicit deny on IOS ends neighbor discovery", () => {
+  const implicit =
+    "the effect is unknown. Not modelled: the implicit permit of neighbor discovery that some models have";
+
+  test("on IOS, an explicit deny ends neighbor discovery only on some models", () => {
     const { filter } = editor(ios, `ipv6 access-list V\n ${rule}\n`);
-    expect(filter(rule, `${rule}\n deny ipv6 any any`)[1]).toBe("no longer permits icmpv6 type 135-136");
+    expect(filter(rule, `${rule}\n deny ipv6 any any`).slice(1)).toEqual([implicit]);
+  });
+
+  test("and only some models do without its entries", () => {
+    const discovery = " sequence 10 permit icmp any any nd-ns\n sequence 20 permit icmp any any nd-na\n";
+    const { filter } = editor(ios, `ipv6 access-list V\n${discovery} sequence 30 ${rule}\n`);
+    expect(filter(discovery, "").slice(1)).toEqual([implicit]);
+    expect(filter("eq 22", "eq 23").slice(1)).toEqual(["now permits tcp/23", "no longer permits tcp/22"]);
   });
 
   test("on EOS it depends on the model", () => {
@@ -254,4 +265,48 @@ test("a comparison that reaches its limit of work is unknown", () => {
   expect(findings(rules, [...rules, "permit ip any any"])).toEqual([
     "the effect is unknown: the comparison reached its limit of work",
   ]);
+});
+
+describe("a list in an interface template", () => {
+  const list = "ip access-list extended USERS\n 10 deny ip any 192.0.2.0 0.0.0.255\n 20 permit ip any any\n";
+  const port = (number, ...lines) => [`interface GigabitEthernet1/0/${number}`, ...lines].join("\n ").concat("\n");
+  const config = [
+    list,
+    "template ACCESS\n description desks\n ip access-group USERS in\n",
+    port(1, "description one", "source template ACCESS"),
+    port(2, "source template ACCESS", "ip access-group OWN in"),
+  ].join("");
+  const { filter, changes } = editor(ios, config);
+  const opened = "now permits any traffic to 192.0.2.0/24";
+
+  test("filters each port that has no list of its own", () => {
+    expect(filter(" ip access-group USERS in\n", "")).toEqual([
+      "access list USERS (detached), used by interface GigabitEthernet1/0/1 in, template ACCESS in",
+      opened,
+    ]);
+  });
+
+  test("is detached with the template, whose other effects are not computed", () => {
+    const edit = [" source template ACCESS\n", ""];
+    expect(filter(...edit)).toEqual([
+      "access list USERS (detached), used by interface GigabitEthernet1/0/1 in",
+      opened,
+    ]);
+    expect(comparedPaths(changes(...edit)).map((path) => path[0].name)).toEqual(["template"]);
+  });
+
+  test("is found in an EOS profile too", () => {
+    const profile = "interface profile DESK\n   command ip access-group USERS in\n";
+    const text = `ip access-list USERS\n   10 permit tcp any any\n${profile}interface Ethernet1\n   mtu 1500\n   profile DESK\n`;
+    const [change] = editor(eos, text).changes("   profile DESK\n", "").filters;
+    expect(change).toMatchObject({ event: "detached", usedBy: ["interface Ethernet1 in"], mayOpen: true });
+  });
+});
+
+test.each([
+  "vlan access-map M 10\n action drop\n match ip address WEB\n",
+  "service-template GUEST\n description guests\n access-group WEB\n",
+])("any other use of a list may open when it ends: %j", (user) => {
+  const { changes } = editor(ios, `ip access-list extended WEB\n 10 permit tcp any any\n${user}`);
+  expect(changes(/ .* WEB\n$/u, "").filters).toMatchObject([{ verdict: "unknown", mayOpen: true }]);
 });

@@ -2,14 +2,19 @@ import { describe, expect, test } from "vitest";
 import { withoutPauses } from "../../../model/steps.ts";
 import { affectedRoutes } from "../../../plan/filters/affected-routes.ts";
 import { listRoutes } from "../../../plan/filters/list-routes.ts";
-import { planRouteWarnings, procedureRouteWarnings } from "../../../plan/filters/route-warnings.ts";
+import {
+  planLosses,
+  planRouteWarnings,
+  procedureLosses,
+  procedureRouteWarnings,
+} from "../../../plan/filters/route-warnings.ts";
 import { MOST_LISTED, stateRow } from "../../../plan/state/tables.ts";
 
 const [ISP, OTHER] = ["203.0.113.2", "203.0.113.6"];
 const [A, B, C] = ["192.0.2.0/28", "192.0.2.16/28", "192.0.2.32/28"];
 const OUT = { peer: ISP, family: "ipv4", direction: "out" };
 const IN = { ...OUT, direction: "in" };
-const ALLOW = "If the loss is intended, add to the check's except:";
+const ALLOW = "If the loss is intended, state it with --expect-loss:";
 
 /** `fates` has the fates of each prefix that does not stay the same. */
 function change(fates, sessions = [OUT]) {
@@ -47,7 +52,7 @@ function router({ sent = [A, B], received = [], known = [A, B, C], size = 2, sta
       received: () => reply("list received", received),
       prePolicy: () => reply("list pre-policy", prePolicy),
       prePolicyCount: () => reply("count pre-policy", kept),
-      ...(!more.isOnlyCounted && { known: () => reply("list routes", known) }),
+      ...(!more.isOnlyCounted && { routes: () => reply("list routes", []), bgpTable: () => reply("list BGP", known) }),
     },
     isLate: () => more.isLate === true,
     describe: ({ message }) => message,
@@ -73,9 +78,17 @@ describe("the notes", () => {
     expect(await notes(change({ [A]: fates }, [session]), reader)).toEqual([text]);
   });
 
-  test("name the routes of the routing table that are not sent yet", async () => {
+  test("name the routes of the BGP table that are not sent yet", async () => {
     expect(await notes(change({ [A]: ["permitted", "same"], [C]: ["permitted"] }))).toEqual([
-      `${C} is in the routing table today, and may now be sent to ${ISP}`,
+      `${ISP} is sent 2 prefixes today, and will be sent up to 1 more: ${C}`,
+    ]);
+  });
+
+  test("name a default route and the sources of a leak first", async () => {
+    const known = [B, C, "0.0.0.0/0"];
+    const leak = change(Object.fromEntries(known.map((prefix) => [prefix, ["permitted"]])));
+    expect(await notes(leak, router({ sent: [A], received: [C], known }))).toEqual([
+      `${ISP} is sent 1 prefix today, and will be sent up to 3 more: 0.0.0.0/0, 1 learned from ${ISP}, ${B}`,
     ]);
   });
 
@@ -131,7 +144,7 @@ describe("the listing", () => {
       `${ISP} is sent ${A} today, and will lose it`,
       expect.stringContaining(`could not list the ipv4 routes that may now be sent to ${ISP}`),
     ]);
-    expect(reader.requests).not.toContain("list routes");
+    expect(reader.requests).not.toContain("list BGP");
   });
 
   test.for([
@@ -166,17 +179,27 @@ describe("the listing", () => {
 });
 
 describe("the warning about a state check", () => {
-  async function warning({ except = [], onLoss = "undo", fates = ["denied"], session = OUT, deleted, ...fields }) {
+  async function warning({
+    except = [],
+    onLoss = "undo",
+    fates = ["denied"],
+    session = OUT,
+    deleted,
+    expectLoss,
+    ...fields
+  }) {
     const routes = await affected(change({ [A]: fates }, [{ ...session, vrf: fields.vrf }]), router(fields));
-    return planRouteWarnings([{ name: "e1", routes, state: { onLoss, except }, deletedPrefixes: deleted }])[1];
+    return planRouteWarnings([
+      { name: "e1", routes, expectLoss, state: { onLoss, except }, deletedPrefixes: deleted },
+    ])[1];
   }
 
   test.for([
-    [{}, `will fail. ${ALLOW} ${A}@default`],
+    [{}, `will fail. ${ALLOW} ${A}`],
     [{ vrf: "red", except: [`${A}@default`] }, `will fail. ${ALLOW} ${A}@red`],
-    [{ fates: ["denied", "same"] }, `may fail. ${ALLOW} ${A}@default`],
-    [{ isOnlyCounted: true }, `may fail. ${ALLOW} ${A}@default`],
-    [{ session: IN, received: [A] }, `may fail. ${ALLOW} ${A}@default`],
+    [{ fates: ["denied", "same"] }, `may fail. ${ALLOW} ${A}`],
+    [{ isOnlyCounted: true }, `will fail. ${ALLOW} ${A}`],
+    [{ session: IN, received: [A] }, `may fail. ${ALLOW} ${A}`],
   ])("names the exception with %j", async ([fields, text]) => {
     expect(await warning(fields)).toBe(`e1: the state check ${text}`);
   });
@@ -187,6 +210,9 @@ describe("the warning about a state check", () => {
     { except: ["bgp-sent"] },
     { except: [ISP] },
     { deleted: [A] },
+    { expectLoss: [A] },
+    { expectLoss: [ISP] },
+    { expectLoss: [ISP], session: IN, received: [A] },
     { onLoss: "report" },
     { isInternal: true },
     { received: [A] },
@@ -194,6 +220,13 @@ describe("the warning about a state check", () => {
   ])("is absent with %j", async (fields) => {
     expect(await warning(fields)).toBeUndefined();
   });
+});
+
+test("only a certain loss refuses a plan, with the statement that allows it", async () => {
+  const losses = async (fates) =>
+    planLosses([{ name: "e1", routes: await affected(change({ [A]: fates })), state: { onLoss: "undo" } }]);
+  expect(await losses(["denied"])).toEqual([{ problem: `e1 would stop advertising ${A} to ${ISP}`, statements: [A] }]);
+  expect(await losses(["denied", "same"])).toEqual([]);
 });
 
 test("equal warnings of many devices are stated once, and different ones are cut", () => {
@@ -217,8 +250,16 @@ describe("a procedure", () => {
   test("names the step, and the first check that will fail", async () => {
     expect(await warnings([CHECK, CHANGE, { ...CHECK, except: [A] }, CHECK, CHECK], 1)).toEqual([
       `e1: in step 2 (filter), ${ISP} is sent ${A} today, and will lose it`,
-      `e1: the state check in step 4 will fail. ${ALLOW} ${A}@default`,
+      `e1: the state check in step 4 will fail. ${ALLOW} ${A}`,
     ]);
+  });
+
+  test("is refused for a loss that fails a later check, unless its step states it", async () => {
+    const routes = await affected(change({ [A]: ["denied"] }));
+    const losses = (expectLoss) =>
+      procedureLosses([{ steps: [CHANGE, CHECK], changes: new Map([[0, [{ name: "e1", routes, expectLoss }]]]) }]);
+    expect(losses()).toMatchObject([{ problem: expect.stringContaining("would stop advertising"), statements: [A] }]);
+    expect(losses([A])).toEqual([]);
   });
 
   test("does not warn of a drain that no check compares", async () => {

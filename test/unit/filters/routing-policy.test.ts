@@ -1,7 +1,11 @@
 /** What an edit does to the routing policy of FRR, IOS and EOS. */
 import { describe, expect, test } from "vitest";
+import { compare } from "../../../plan/compare/compare.ts";
+import { classifyOperations } from "../../../plan/impact.ts";
+import { filterChanges } from "../../../services/filters/filter-changes.ts";
+import { noImpactRules } from "../../support/no-impact-rules.ts";
 import { cliModel } from "../../support/cli/dialects.ts";
-import { editor } from "../../support/cli/filter-edits.ts";
+import { brief, editor } from "../../support/cli/filter-edits.ts";
 
 describe("FRR", async () => {
   const { changes, filter, routing } = editor(
@@ -310,5 +314,170 @@ router bgp 64500
   test("a filter in an address family replaces that of the session", () => {
     const edit = ["   vrf red", "   address-family ipv4\n      neighbor 10.0.0.2 route-map NONE in\n   vrf red"];
     expect(routing(...edit)[0][0]).toBe("route-map NONE (replaces route-map R), used by peer 10.0.0.2 (ipv4 in)");
+  });
+});
+
+describe("a deny entry with continue", () => {
+  const config = `ip prefix-list INTERNAL seq 10 permit 10.0.0.0/8 le 32
+route-map OUT deny 10
+ match ip address prefix-list INTERNAL
+route-map OUT permit 20
+router bgp 64500
+ neighbor 203.0.113.2 remote-as 64501
+ neighbor 203.0.113.2 route-map OUT out
+`;
+  const findings = async (profile, clauses, text = config) =>
+    editor(await cliModel(profile), text)
+      .routing("list INTERNAL\n", `list INTERNAL\n${clauses}\n`)[0]
+      .slice(1);
+
+  test.each([" continue 20", " continue"])("lets the last matching entry decide on EOS:%s", async (clause) => {
+    expect(await findings("arista-eos-cli", clause)).toEqual(["now advertises 10.0.0.0/8 le 32"]);
+  });
+
+  test("still denies on EOS if no later entry matches", async () => {
+    const text = config.replace("route-map OUT permit 20\n", "");
+    expect(await findings("arista-eos-cli", " continue", text)).toEqual(["no effect on traffic"]);
+  });
+
+  test("is not modelled on IOS", async () => {
+    expect(await findings("cisco-ios-cli", " continue 20")).toEqual([
+      "the effect is unknown. Not modelled: continue 20 in a deny entry",
+    ]);
+  });
+
+  test("denies on FRR", async () => {
+    const text = config.replace(" neighbor 203.0.113.2 route-map", " address-family ipv4 unicast\n $&");
+    expect(await findings("frr", " on-match next", text)).toEqual(["no effect on traffic"]);
+  });
+});
+
+describe.each([
+  ["arista-eos-cli", "bgp missing-policy direction out action deny"],
+  ["cisco-ios-cli", "bgp safe-ebgp-policy"],
+])("%s with %s", async (profile, setting) => {
+  const model = await cliModel(profile);
+  const binding = " neighbor 203.0.113.2 route-map OUT out\n";
+  const config = `ip prefix-list OURS seq 10 permit 192.0.2.0/24 le 32
+route-map OUT permit 10
+ match ip address prefix-list OURS
+router bgp 64500
+ ${setting}
+ neighbor 203.0.113.2 remote-as 64501
+`;
+  const outbound = (text, from, to) =>
+    editor(model, text)
+      .changes(from, to)
+      .routing.filter(({ sessions }) => sessions[0].direction === "out");
+
+  test("a first policy opens the session, and its removal closes it", () => {
+    const [attached] = outbound(config, /$/u, binding);
+    expect([brief(attached)[1], attached.mayOpen]).toEqual(["now advertises 192.0.2.0/24 le 32", true]);
+    const [detached] = outbound(config + binding, binding, "");
+    expect([brief(detached)[1], detached.mayOpen]).toEqual(["no longer advertises 192.0.2.0/24 le 32", false]);
+  });
+
+  test("removing the setting opens only a session without a policy", () => {
+    expect(brief(outbound(config, ` ${setting}\n`, "")[0])[1]).toBe("now advertises any IPv4 route");
+    expect(outbound(config + binding, ` ${setting}\n`, "")).toMatchObject([{ verdict: "same" }]);
+  });
+
+  test("a list alone may or may not count as a policy", () => {
+    const [change] = outbound(config, /$/u, " neighbor 203.0.113.2 prefix-list OURS out\n");
+    expect(change).toMatchObject({ verdict: "unknown", unknown: [setting], mayOpen: true });
+  });
+});
+
+test.each([
+  ["neighbor 203.0.113.2 missing-policy direction out action deny", ["changed"]],
+  ["neighbor 203.0.113.6 missing-policy direction out action deny", []],
+  ["bgp missing-policy direction out action deny-in-out", ["unknown", "changed"]],
+  ["bgp missing-policy direction out action drop", ["unknown", "unknown"]],
+])("on EOS, %s gives %j", async (setting, verdicts) => {
+  const { changes } = editor(await cliModel("arista-eos-cli"), "router bgp 1\n neighbor 203.0.113.2 remote-as 2\n");
+  expect(changes(/$/u, ` ${setting}\n`).routing.map(({ verdict }) => verdict)).toEqual(verdicts);
+});
+
+describe("a map whose user does not pass what it permits", async () => {
+  const ios = await cliModel("cisco-ios-cli");
+  const aggregate = "aggregate-address 192.0.2.0 255.255.255.0";
+  const withUser = (line) =>
+    editor(
+      ios,
+      `ip prefix-list HIDE seq 5 permit 192.0.2.0/24 ge 25
+route-map HIDE permit 10
+ match ip address prefix-list HIDE
+route-map NONE deny 10
+router bgp 64500
+ ${line}
+ neighbor 203.0.113.2 remote-as 64501
+`,
+    );
+  const result = ({ routing: [change] }) => [brief(change)[1], change.mayOpen];
+
+  test.each(["", " attribute-map NONE"])("a narrower suppress map opens, and a wider one does not%s", (more) => {
+    const { changes } = withUser(`${aggregate} suppress-map HIDE${more}`);
+    expect(result(changes("ge 25", "ge 28"))).toEqual(["no longer suppresses 192.0.2.0/24 ge 25 le 27", true]);
+    expect(result(changes("ge 25", "le 32"))).toEqual(["now suppresses 192.0.2.0/24", false]);
+  });
+
+  test("an aggregate without the map suppresses nothing", () => {
+    const { changes } = withUser(`${aggregate} suppress-map HIDE`);
+    expect(result(changes(" suppress-map HIDE", ""))).toEqual(["no longer suppresses 192.0.2.0/24 ge 25", true]);
+    expect(changes(/ aggregate.*\n/u, "").routing).toMatchObject([{ verdict: "unknown", mayOpen: true }]);
+  });
+
+  test.each([
+    ["neighbor 203.0.113.2 advertise-map NONE non-exist-map HIDE", true],
+    ["bgp dampening route-map HIDE", true],
+    ["redistribute static route-map HIDE", false],
+    ["neighbor 203.0.113.2 unsuppress-map HIDE", false],
+  ])("a narrower map in %s may open: %s", (line, mayOpen) => {
+    expect(withUser(line).changes("ge 25", "ge 28").routing).toMatchObject([{ verdict: "changed", mayOpen }]);
+  });
+});
+
+describe.each(["frr", "cisco-ios-cli", "arista-eos-cli"])("a new peer on %s", async (profile) => {
+  const model = await cliModel(profile);
+  const family = profile === "frr" ? "ipv4 unicast" : "ipv4";
+  const config = `ip prefix-list IX seq 5 permit 203.0.113.192/27 le 28
+route-map IX permit 10
+ match ip address prefix-list IX
+ set local-preference 300
+route-map NONE deny 10
+router bgp 64500
+ neighbor 10.0.0.2 remote-as 64500
+`;
+  const external = ` neighbor 10.0.0.6 remote-as 64497
+ address-family ${family}
+  neighbor 10.0.0.6 activate
+  neighbor 10.0.0.6 route-map IX in
+  neighbor 10.0.0.6 route-map NONE out
+`;
+
+  test("has the routes that it may send, with their attributes", () => {
+    expect(editor(model, config).routing(/$/u, external)).toEqual([
+      [
+        "route-map IX (new session), used by peer 10.0.0.6 (ipv4 in)",
+        "now accepts 203.0.113.192/27 le 28",
+        'now applies "set local-preference 300" to 203.0.113.192/27 le 28',
+      ],
+    ]);
+  });
+
+  test("resets no session, unlike another AS number for an existing peer", () => {
+    const classes = (text) => {
+      const [before, after] = [config, text].map((each) => model.read(each));
+      const { operations } = compare(after, before, { defaultsMode: "explicit" });
+      const { newPeers } = filterChanges(model.profile, before, after);
+      const rules = { ...noImpactRules, newPeers, sessionReset: new Set(model.profile.quirks.sessionReset) };
+      return [...new Set(classifyOperations(operations, rules).map(({ impact }) => impact))];
+    };
+    expect(classes(config + external)).toEqual(["ordinary"]);
+    expect(classes(config.replace("remote-as 64500", "remote-as 64501"))).toEqual(["session-reset"]);
+  });
+
+  test("has no finding if it is internal, and its siblings have no filter either", () => {
+    expect(editor(model, config).routing(/$/u, " neighbor 10.0.0.3 remote-as 64500\n")).toEqual([]);
   });
 });

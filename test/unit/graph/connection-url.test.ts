@@ -13,7 +13,8 @@ it.each([
 });
 
 it.each([
-  ["", undefined, "prefer"],
+  ["", undefined, "verify-full"],
+  ["", "prefer", "prefer"],
   ["", "require", "require"],
   ["sslmode=disable", "require", "disable"],
   ["sslmode=no-verify", undefined, "require"],
@@ -22,7 +23,12 @@ it.each([
   ["ssl=0", "require", "disable"],
   ["sslrootcert=ca.pem", undefined, "verify-full"],
 ])("reads ?%s with PGSSLMODE=%s as %s", (query, PGSSLMODE, mode) => {
-  expect(parseConnectionUrl(`postgresql://a/d?${query}`, { PGSSLMODE }).sslMode).toBe(mode);
+  expect(parseConnectionUrl(`postgresql://a/d?${query}`, { PGSSLMODE }).hosts).toMatchObject([{ sslMode: mode }]);
+});
+
+it("verifies by default only the hosts on other machines", () => {
+  const { hosts } = parseConnectionUrl("postgres:///d?host=localhost,::1,/run/postgresql,a", {});
+  expect(hosts.map(({ sslMode }) => sslMode)).toEqual(["prefer", "prefer", "prefer", "verify-full"]);
 });
 
 it.each([

@@ -1,8 +1,9 @@
 /** All Cypher stands in `graph/statements/` (the tables in `graph/schema/migrations.ts`), as constant text. */
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import ts from "typescript";
-import { expect, test } from "vitest";
+import * as ts from "typescript/ast";
+import { API } from "typescript/sync";
+import { afterAll, expect, test } from "vitest";
 
 const ROOT = join(import.meta.dirname, "../../..");
 const FOLDERS = [
@@ -44,8 +45,11 @@ function sources(): readonly string[] {
 
 const textOf = (file: string): string => readFileSync(join(ROOT, file), "utf8");
 
+const compiler = new API({ cwd: ROOT });
+afterAll(() => compiler.close());
+
 function parse(file: string): ts.SourceFile {
-  return ts.createSourceFile(file, textOf(file), ts.ScriptTarget.ES2022, true);
+  return compiler.createSourceFile(file, textOf(file)).sourceFile;
 }
 
 /** Files in which such a word stands anywhere, were it in a comment: the only ones worth parsing. */
@@ -59,7 +63,7 @@ function textsOf(source: ts.SourceFile): readonly Text[] {
       const line = source.getLineAndCharacterOfPosition(node.getStart()).line + 1;
       texts.push({ file: source.fileName, line, text: node.getText() });
     }
-    ts.forEachChild(node, visit);
+    node.forEachChild(visit);
   };
   visit(source);
   return texts;
@@ -92,7 +96,7 @@ test("a statement is one constant text: nothing is put together", () => {
         ts.isTemplateExpression(node) ||
         (ts.isBinaryExpression(node) && node.operatorToken.kind === ts.SyntaxKind.PlusToken);
       if (isComposed && CYPHER.test(node.getText())) composed.push(`${file} ${node.getText().slice(0, 100)}`);
-      ts.forEachChild(node, visit);
+      node.forEachChild(visit);
     };
     visit(source);
   }

@@ -7,6 +7,7 @@ import { formatDiagnostic } from "../../../model/diagnostic.ts";
 import { approvalPolicyJsonSchema, readApprovalPolicy } from "../../../plan/approval/approval-policy-document.ts";
 import {
   type PlanInQuestion,
+  forbiddenOn,
   groupsOf,
   onePersonPolicy,
   requirementOf,
@@ -45,6 +46,14 @@ describe("what a policy asks of a plan", () => {
       approvals: 1,
       author: "may-approve",
     });
+  });
+
+  it("may be to keep the state check, on the devices that a rule names", () => {
+    const policy = policyOf("rules: [{ impact: [no-check], devices: [core-*], forbid: true }]");
+    const plan = changeOf({ "core-1": ["no-check"], "core-2": ["delete"], "edge-1": ["no-check"] });
+    expect(forbiddenOn(policy, plan)).toEqual(["core-1"]);
+    expect(read("rules: [{ impact: [delete], forbid: true }]").kind).toBe("error");
+    expect(read("rules: [{ forbid: true }]").kind).toBe("error");
   });
 
   const strict = policyOf(`author: may-approve

@@ -68,7 +68,7 @@ test("case 111: a leaf rule matches the end of the path, and strings only", asyn
   const body = `container top { leaf secret { type string; } leaf text { type string; } leaf no-password { type empty; }
     container password { leaf word { type string; } leaf encryption { type uint8; } } }`;
   expect(await secretsOf("cisco-iosxe", "box", body)).toEqual(["secret", "word"]);
-  expect(await secretsOf("netconf-generic", "box", body)).toEqual([]);
+  expect(await secretsOf("netconf-generic", "box", body)).toEqual(["secret"]);
 });
 
 test("IOS-XE knows both SNMPv3 passwords and the keys of LDP and LISP, but not the name of a key chain", async () => {

@@ -59,6 +59,30 @@ function rows(table) {
   });
 }
 
+describe("a change that a device has not saved", () => {
+  const unsaved = (name, retriedUntil) => ({ plan: "p1", device: name, name, message: "flash is full", retriedUntil });
+  const withRisks = (plan, ...atRisk) => ({ ...change(plan), atRisk });
+  const APPLIED = { state: "applied", approvals: ONCE };
+
+  test("is pending while the save is retried, and then needs attention", () => {
+    const facts = withRisks(APPLIED, unsaved("r2", NOW + HOUR), unsaved("r1", NOW + HOUR));
+    const reason = "r1: flash is full (see also r2)";
+    expect(statusOf(facts, { now: NOW })).toEqual({ status: "pending", reason });
+    expect(nextDeadline(facts, { now: NOW })).toBe(NOW + HOUR);
+    expect(statusOf(facts, { now: NOW + HOUR })).toEqual({ status: "needs-attention", reason });
+  });
+
+  test.each([
+    ["without retries", APPLIED, undefined, "needs-attention"],
+    ["while its plan runs", { state: "applying", approvals: ONCE }, undefined, "applying"],
+    ["with a late device, during the retries", partial({ r2: "late" }), NOW + HOUR, "pending"],
+    ["with a late device, after the retries", partial({ r2: "late" }), NOW - HOUR, "needs-attention"],
+    ["whose other device got it in another way", partial({ r2: "has" }), NOW + HOUR, "pending"],
+  ])("%s", (_name, plan, retriedUntil, status) => {
+    expect(statusOf(withRisks(plan, unsaved("r1", retriedUntil)), { now: NOW }).status).toBe(status);
+  });
+});
+
 describe("a change with one plan", () => {
   const halt = (needs) => ({ halt: { needs, message: "it waits" } });
   rows([

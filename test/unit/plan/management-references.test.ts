@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { formatInstancePath } from "../../../model/path.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { addedManagementPaths } from "../../../plan/management-path.ts";
-import { profileManagementPaths } from "../../../plan/section/management-access.ts";
+import { controlPlaneFilters, profileManagementPaths } from "../../../plan/section/management-access.ts";
 import { jsonTree } from "../../support/json-tree.ts";
 import { valueOf } from "../../support/results.ts";
 
@@ -10,6 +10,7 @@ const text = `module m { namespace "urn:m"; prefix m;
   list filter { key name; leaf name { type string; } }
   list vrf { key name; leaf name { type leafref { path "../config/name"; } } container config { leaf name { type string; } } }
   list interface { key name; leaf name { type string; } leaf ip { type string; } leaf filter { type string; } }
+  container system { container control-plane-traffic { leaf acl { type leafref { path "/filter/name"; } } } }
   container ssh { leaf filter { type string; } leaf vrf { type leafref { path "/vrf/config/name"; } } } }`;
 const schema = valueOf(compileYang([{ name: "m", text }], { implement: "all", features: "all" }));
 const tree = jsonTree(schema, {
@@ -20,6 +21,7 @@ const tree = jsonTree(schema, {
     { name: "e1", ip: "2001:db8::1/64", filter: "b" },
     { name: "e2", filter: "c" },
   ],
+  "m:system": { "control-plane-traffic": { acl: "b" } },
   "m:ssh": { filter: "c", vrf: "default" },
 });
 const softReferences = [{ from: "/ssh|interface/filter", to: "/filter/name" }];
@@ -39,4 +41,11 @@ test.each([
 ])("a new soft reference is followed from each interface that may have the address %s", (address, paths) => {
   const earlier = { userLeafs: [], softReferences: [] };
   expect(texts(addedManagementPaths(tree, address, earlier, { ...earlier, softReferences }))).toEqual(paths);
+});
+
+test("a control-plane filter covers the access list that it names", () => {
+  expect(texts(controlPlaneFilters({ quirks: { softReferences } }, tree))).toEqual([
+    "/m:filter[name='b']",
+    "/m:system/control-plane-traffic",
+  ]);
 });

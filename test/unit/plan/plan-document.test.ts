@@ -2,7 +2,6 @@ import { describe, expect, it } from "vitest";
 import { attributeOperations } from "../../../plan/attribute.ts";
 import { compare } from "../../../plan/compare/compare.ts";
 import { classifyOperations } from "../../../plan/impact.ts";
-import { earlySection } from "../../../plan/documents/early-format.ts";
 import { operationToDocument, operationsFromDocuments } from "../../../plan/documents/operation-json.ts";
 import { withImplied } from "../../../plan/operation.ts";
 import { orderOperations } from "../../../plan/order/order.ts";
@@ -10,7 +9,6 @@ import {
   type PlanHeader,
   type PlanSection,
   type SectionInput,
-  effectClasses,
   headerDocument,
   needsApproval,
   planHeader,
@@ -311,10 +309,4 @@ describe("the text form", () => {
     expect(text).toContain("-     | b (no newline at the end)");
     expect(text).toContain("+     | b\\r");
   });
-});
-
-it("a section for an early CLI keeps the class opens-filter", () => {
-  const filter = { subject: "ACL a", usedBy: [], verdict: "changed", findings: [], mayOpen: true } as const;
-  const opening = section({ effects: [{ kind: "filter", message: "ACL a opens", operations: [], filter }] });
-  expect(effectClasses(earlySection(opening).effects)).toEqual(["opens-filter"]);
 });

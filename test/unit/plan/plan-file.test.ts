@@ -3,7 +3,6 @@ import { createHash } from "node:crypto";
 import { beforeAll, describe, expect, test } from "vitest";
 import { CliError } from "../../../client/cli-error.ts";
 import { type SavedPlan, planFileText, readPlanFile } from "../../../client/cli/plans/plan-file.ts";
-import { displayLines, savedPlanDisplay } from "../../../client/cli/plans/plan-display.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { headerDocument, planHeader, planSection, sectionDocument } from "../../../plan/documents/plan-document.ts";
 import { orderOperations } from "../../../plan/order/order.ts";
@@ -70,20 +69,22 @@ describe("a plan file", () => {
     expect(codes.get("same")).toBeLessThan(3 * (text.match(/\s/gu) ?? []).length);
   });
 
-  test("from a newer release it is shown with a warning, unless an operation is unknown (case 381)", async () => {
+  test("from a newer release it is refused, and the error names the unknown field", async () => {
     const readNewer = (fields: object): Promise<SavedPlan> => {
       const known = JSON.parse(section);
       const part = canonicalJson({ ...known, operations: [{ ...known.operations[0], ...fields }] });
-      const head = canonicalJson({ ...JSON.parse(header), reboot: true, sections: { r1: sha256(part) } });
+      const head = canonicalJson({ ...JSON.parse(header), sections: { r1: sha256(part) } });
       const documents = { [sha256(head)]: head, [sha256(part)]: part };
       return readPlanFile(planFileText({ ...plan, digest: sha256(head) }, documents), "r1.plan");
     };
     // A large section is checked by a compiled schema.
-    for (const hint of ["", "x".repeat(2_000_000)]) {
-      const display = savedPlanDisplay(await readNewer({ hint }));
-      for (const form of ["text", "markdown"] as const)
-        expect(JSON.stringify(displayLines(display, form))).toMatch(/cannot show: .*hint.*reboot/u);
-    }
+    for (const hint of ["", "x".repeat(2_000_000)])
+      await expect(readNewer({ hint })).rejects.toMatchObject({
+        body: {
+          message: "r1.plan: invalid plan file, or one from a newer version",
+          diagnostics: [{ places: [{ path: "/operations/0/hint" }] }],
+        },
+      });
     await expect(readNewer({ op: "swap" })).rejects.toMatchObject({ body: { code: "document-form" } });
   });
 

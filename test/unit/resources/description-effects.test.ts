@@ -38,6 +38,8 @@ test("a Junos port is removed if the group that configures it is no longer appli
   expect(changeOf(applied, lab.tree()).effects).toEqual([
     {
       kind: "Interface",
+      code: "removed",
+      values: ["interface et-0/0/5"],
       message: "interface et-0/0/5 is removed",
       operations: [expect.stringContaining("apply-groups")],
     },
@@ -61,6 +63,12 @@ test("in an object that is not read, only the other operation is disruptive", as
   });
   const changed = await configured(lab, { [`${group}/description`]: "core", [`${group}/hold-time`]: 30 });
   expect(changeOf(lab.tree(), changed).effects).toEqual([
-    { kind: "BGPGroup", message: "BGP group core changes", operations: [expect.stringMatching(/hold-time$/u)] },
+    {
+      kind: "BGPGroup",
+      code: "changed",
+      values: ["BGP group core", []],
+      message: "BGP group core changes",
+      operations: [expect.stringMatching(/hold-time$/u)],
+    },
   ]);
 });

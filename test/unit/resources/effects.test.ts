@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { SMALL_MODULES } from "../../../bench/plan/small-modules.ts";
+import { messagesOf } from "../../../model/coded-text.ts";
 import type { DataTree } from "../../../model/tree.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { requirementOf } from "../../../plan/approval/approval-policy.ts";
@@ -30,7 +31,9 @@ async function planOf(spec: object) {
 test("a plan stores its effects, and the operation keeps its own class", async () => {
   const { header, section } = await planOf({ enabled: false, mtu: 9000 });
   const path = "/openconfig-interfaces:interfaces/interface[name='eth0']/config/enabled";
-  expect(section.effects).toEqual([{ kind: "Interface", message: "eth0 is shut down", operations: [path] }]);
+  expect(section.effects).toEqual([
+    { kind: "Interface", code: "shut-down", values: ["eth0"], message: "eth0 is shut down", operations: [path] },
+  ]);
   expect(section.impact).toEqual({ ordinary: 2, disruptive: 1 });
   const review = reviewPlan(header, [section, { ...section, name: "r2" }]);
   expect(review.warnings).toContain("r1, r2: eth0 is shut down.");
@@ -116,11 +119,11 @@ test.each([
   ["LLDP", { enabled: true }, { enabled: true, disabledInterfaces: ["e1"] }, ["LLDP is disabled on e1"]],
 ] as const)("%#: the effects of a changed %s", (kind, before, after, expected) => {
   const spec = (given: object) => KINDS.get(kind)!.schema.parse(given) as never;
-  expect(specEffects(kind, "X", spec(before), spec(after))).toEqual(expected);
+  expect(messagesOf(specEffects(kind, "X", spec(before), spec(after)))).toEqual(expected);
 });
 
 test("removing DNS names its search domains", () => {
-  expect(removalEffects("DNS", "DNS", { servers: [], searchDomains: ["example.net"] })).toEqual([
+  expect(messagesOf(removalEffects("DNS", "DNS", { servers: [], searchDomains: ["example.net"] }))).toEqual([
     "DNS loses search domain example.net",
   ]);
 });
@@ -149,8 +152,9 @@ test.each([
   ["User", unread, unused(), unused({ extra: "x" }), ["user a changes"]],
   ["User", unread, unused(), unused({ description: "x" }), []],
   ["User", unread, unused(), {}, ["user a is removed"]],
-  ["ACL", unread, used(), used({ extra: "x" }), ["ACL a, which is in use, changes"]],
-  ["ACL", found, used(), used({ extra: "x" }), ["ACL a, which is in use, changes"]],
+  ["ACL", unread, unused(), unused({ extra: "x" }), ["ACL a, which may be in use, changes"]],
+  // The comparison of filters reports it.
+  ["ACL", unread, used(), used({ extra: "x" }), []],
   ["ACL", found, unused(), unused({ extra: "x" }), []],
   ["ACL", found, used(), { "vty-acl": "a" }, ["ACL a, which is in use, is removed"]],
   ["ACL", found, used(), unused(), ["ACL a is no longer in use"]],
@@ -188,4 +192,19 @@ test("case 328: a reserved address that the device has is read and adopted, and 
   for (const mtu of [1500, 9000])
     await lab.put([resource("Interface", "lan", { name: "eth0", ipv4: ["10.7.0.0/24"], mtu })]);
   expect(lab.status("lan")).toBe("consistent");
+});
+
+test.each([
+  [{ ospf: { overload: {} } }, ["OSPF advertises the maximum metric"]],
+  [{ ospf: { overload: { timeout: 60 } } }, []],
+  [{ isis: { "overload-bit": { config: { "set-bit": true } } } }, ["IS-IS sets the overload bit"]],
+  [{ isis: { "overload-bit": { config: { "set-bit": false } } } }, []],
+])("a drain is found in any model: %j", (content, expected) => {
+  const text = `module d { namespace d; prefix d; container protocols {
+    container ospf { container overload { presence on; leaf timeout { type uint16; } } }
+    container isis { container overload-bit { container config { leaf set-bit { type boolean; } } } } } }`;
+  const schema = valueOf(compileYang([{ name: "d.yang", text }], { implement: "all", features: "all" }));
+  const { effects } = changeOf(jsonTree(schema, {}), jsonTree(schema, { "d:protocols": content }));
+  expect(effects.map(({ message }) => message.split(",")[0])).toEqual(expected);
+  expect(effects.filter(({ operations }) => operations.length === 0)).toEqual([]);
 });

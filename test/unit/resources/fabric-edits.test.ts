@@ -152,13 +152,16 @@ describe("the effects on a Junos peer", () => {
   test("name the inherited policy that passes everything", async () => {
     const group = { [`${GROUP}/import`]: "open", [`${GROUP}/export`]: "shut" };
     expect(await effects(group, { ...group, ...PEER })).toEqual([
-      "new peer 192.0.2.1 accepts all routes (policy open rejects no BGP route)",
+      expect.stringMatching(
+        /^routing policy open \(new session\), used by peer 192.0.2.1 .*: now accepts any IPv4 route/u,
+      ),
     ]);
   });
 
-  test("say only that it gets no routes behind a policy that rejects all", async () => {
+  test("say only that it loses its routes behind a policy that rejects all", async () => {
     const all = await effects({ ...PEER, [`${GROUP}/export`]: "open" }, { ...PEER, [`${GROUP}/export`]: "shut" });
-    expect(all.filter((each) => each.startsWith("peer"))).toEqual(["peer 192.0.2.1 no longer advertises any routes"]);
+    expect(all).toContainEqual(expect.stringMatching(/^routing policy shut .*: no longer advertises any IPv4 route/u));
+    expect(all.filter((each) => !/no longer advertises|^BGP group/u.test(each))).toEqual([]);
   });
 });
 

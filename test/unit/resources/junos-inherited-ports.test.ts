@@ -79,11 +79,12 @@ test("a unit that only an interface range has is not overlooked", async () => {
   expect(ruleResult(lab, "Interface", "has(value.description)")).toBe("unknown");
 });
 
-test("a rule on an inherited field warns of a new port, and does not refuse it", async () => {
+test("a rule on an inherited field refuses a new port, which it cannot read", async () => {
   const before = await switchWith(SOURCES["groups base"](`${SWITCHING}/vlan/members`, "desks"));
   const after = before.fork();
   await after.configure({ [`${PORT.replace("0/0/1", "0/0/2")}/description`]: "desk 2" });
-  expect(planVerdict(before, after, "Interface", "has(value.switchport)")).toBe("warning");
+  expect(planVerdict(before, after, "Interface", "has(value.switchport)")).toBe("refused");
+  expect(planVerdict(after, after, "Interface", "has(value.switchport)")).toBe("allowed");
   expect(planVerdict(before, after, "Interface", "value.description == 'desk 1'")).toBe("refused");
 });
 

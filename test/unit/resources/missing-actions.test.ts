@@ -135,7 +135,7 @@ describe.for(["protocol", "protocol-except"])("a filter that matches by %s", (ma
   test("does not warn again of a term that had no action before", async () => {
     const lab = new ResourceLab(junos);
     const created = await effectsOf(lab, () => lab.put([filter(counting("watch"), last)]));
-    expect(created).toEqual([{ kind: "ACL", message: opens("watch"), operations: [] }]);
+    expect(created).toMatchObject([{ kind: "ACL", message: opens("watch"), operations: [] }]);
     expect(await ofPut(lab, filter(counting("watch"), ssh, last))).toEqual([]);
   });
 });

@@ -32,12 +32,12 @@ test.for([
     expect(ruleResult(lab, "BGPPeer", condition), condition).toBe(result);
 });
 
-test("a new dynamic peer is refused for a violation, but not for a field that it cannot have", async () => {
+test("a new dynamic peer is refused for a violation, and for a field that cannot be read", async () => {
   const before = await importedLab("srlinux", [["BGP", { asn: 65001, routerId: "10.0.0.1" }]]);
   const after = await leaf("srlinux", {}, { allowedAs: ["65100-65109"] });
   const verdict = (condition) => planVerdict(before, after, "BGPPeer", condition);
-  expect(verdict("value.peerAs != value.localAs")).toBe("warning");
-  expect(verdict("has(value.description)")).toBe("warning");
+  expect(verdict("value.peerAs != value.localAs")).toBe("refused");
+  expect(verdict("has(value.description)")).toBe("refused");
   expect(verdict(HAS_IMPORT)).toBe("refused");
   expect(verdict("value.external")).toBe("allowed");
 });

@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { AREAS, IN_EVERY_RUN } from "../../areas.ts";
+import manifest from "../../../package.json" with { type: "json" };
 import { CAMPAIGNS } from "../../campaigns.ts";
 import { SKIPS } from "../../skips.ts";
 import { matches } from "../../support/selection/globs.ts";
@@ -23,12 +24,12 @@ test("each test file is in exactly one area of test/areas.ts", () => {
 
 test("each glob of the tables matches a file", () => {
   const ofTests = [...IN_EVERY_RUN, ...AREAS.flatMap(({ tests, story }) => [...tests, ...story])];
-  const others = [...AREAS.flatMap(({ sources }) => sources), ...CAMPAIGNS.flatMap(({ paths }) => paths)];
+  const others = [...AREAS.flatMap(({ sources }) => sources), ...CAMPAIGNS.flatMap(({ judges }) => judges)];
   expect(unmatched([...ofTests, ...SKIPS.flatMap((skip) => skip.files)], testFiles)).toEqual([]);
   expect(unmatched(others, files)).toEqual([]);
 });
 
-test("campaigns name areas that exist", () => {
-  const names = AREAS.map(({ name }) => name);
-  expect(CAMPAIGNS.flatMap(({ areas }) => areas).filter((name) => !names.includes(name))).toEqual([]);
+test("campaigns name dependencies that exist", () => {
+  const names = CAMPAIGNS.flatMap(({ packages = [] }) => packages);
+  expect(names.filter((name) => !(name in manifest.dependencies))).toEqual([]);
 });

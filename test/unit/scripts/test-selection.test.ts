@@ -6,6 +6,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { reasonToSkip } from "../../support/listed-skips.ts";
 import { seedOfRelease } from "../../support/seed.ts";
 import { reasonToRun } from "../../support/selection/due.ts";
+import { lastResults, recordRun } from "../../support/selection/passed-files.ts";
 import { References } from "../../support/selection/references.ts";
 import { Repository } from "../../support/selection/repository.ts";
 import { selectByArea, selectQuickly } from "../../support/selection/select.ts";
@@ -101,13 +102,13 @@ test("a change of comments or types is none; a new, moved or broken file is one"
   expect(repository.changedSince("HEAD")).toEqual(["mail/send.ts", "shop/tax.ts", "shop/types.ts", "mail/post é.ts"]);
 });
 
-test("a campaign is due only after a change of its area, its tests or a dependency", () => {
+test("a campaign is due only after a change of the code or the dependencies that it judges", () => {
   const manifest = (version, dependencies) => JSON.stringify({ version, dependencies });
   const { write, repository, commit } = committed({ ...FILES, "package.json": manifest("1.0.0", { a: "1" }) });
-  const campaign = { name: "sale", command: "true", areas: ["shop"], paths: ["test/sale/**"] };
-  const reason = (since) => reasonToRun(campaign, since, { areas, repository });
+  const campaign = { name: "sale", command: "true", judges: ["shop/**", "test/sale/**"], packages: ["a"] };
+  const reason = (since) => reasonToRun(campaign, since, repository);
   write("mail/send.ts", "export const send = 1;");
-  write("package.json", manifest("1.1.0", { a: "1" }));
+  write("package.json", manifest("1.1.0", { a: "1", b: "1" }));
   expect(reason(commit)).toBeUndefined();
   expect(reason(undefined)).toBe("no green run is recorded");
   expect(reason("0".repeat(40))).toContain("lacks the commit");
@@ -116,7 +117,46 @@ test("a campaign is due only after a change of its area, its tests or a dependen
   write("shop/price.ts", "export const price = 2;");
   expect(reason(commit)).toBe("shop/price.ts has changed");
   write("package.json", manifest("1.1.0", { a: "2" }));
-  expect(reason(commit)).toBe("a dependency has changed");
+  expect(reason(commit)).toBe("a has changed");
+});
+
+const passing = (file) => ({ file, failures: [] });
+const failing = (file) => ({ file, failures: ["expected 1 to be 2"] });
+
+/** The last results in the history "new", "old", after these runs. */
+function resultsAfter(...runs) {
+  const record = join(committed(FILES).root, ".git", "results", "passed-files");
+  for (const { commit, files, outside = [], unfinished = [] } of runs)
+    recordRun(record, commit, { files, outside }, unfinished);
+  const { passes, failed } = lastResults(record, ["new", "old"]);
+  return { passes: Object.fromEntries(passes), failed: [...failed] };
+}
+
+test("a file counts as passed at its last pass in this history", () => {
+  const old = { commit: "old", files: [passing("buy"), passing("refund")] };
+  const elsewhere = { commit: "other", files: [passing("send"), passing("refund")] };
+  const { passes } = resultsAfter(old, { commit: "new", files: [passing("buy")] }, elsewhere);
+  expect(passes).toEqual({ buy: "new", refund: "old" });
+});
+
+test("a failure cancels the earlier passes of its file, also if another project passed it", () => {
+  const old = { commit: "old", files: [passing("buy")] };
+  const both = { commit: "new", files: [failing("buy"), passing("buy")] };
+  expect(resultsAfter(old, both)).toEqual({ passes: {}, failed: ["buy"] });
+  expect(resultsAfter(both, old)).toEqual({ passes: { buy: "old" }, failed: [] });
+});
+
+test("an unfinished file has not passed, and none has after an error outside the tests", () => {
+  const run = { commit: "new", files: [passing("buy"), passing("refund")] };
+  expect(resultsAfter({ ...run, unfinished: ["buy"] }).passes).toEqual({ refund: "new" });
+  expect(resultsAfter({ ...run, outside: ["unhandled rejection"] }).passes).toEqual({});
+});
+
+test("only a clean tree has a commit", () => {
+  const { write, repository, commit } = committed(FILES);
+  expect([repository.cleanHead(), repository.commitsSince(commit)]).toEqual([commit, []]);
+  write("shop/price.ts", "export const price = 2;");
+  expect(repository.cleanHead()).toBeUndefined();
 });
 
 test("a skip has a reason only if its file and its name or note are listed, and the reason holds", () => {

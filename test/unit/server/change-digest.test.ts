@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
+import { coded } from "../../../model/coded-text.ts";
 import { partDifference } from "../../../server/delivery/plans/carry/compare-changes.ts";
 import { keepsRollout } from "../../../server/delivery/transactions/rollout/kept-batches.ts";
 import { webhookEvent } from "../../../server/integrations/webhooks/webhook-event.ts";
 
-const unread = { name: "r1", desired: "d", isPredicted: true, risks: ["shown"] };
+const unread = { name: "r1", desired: "d", isPredicted: true, risks: [{ message: "shown" }] };
 const read = { ...unread, read: "s" };
 
 test.each([
@@ -15,7 +16,8 @@ test.each([
   ["the predicted operations", unread, read, true],
   ["other operations", unread, { ...read, isPredicted: false }, false],
   ["operations that were not all shown", { ...unread, isPredicted: false }, read, false],
-  ["a further risk", unread, { ...read, risks: ["management-path"] }, false],
+  ["a further risk", unread, { ...read, risks: [{ message: "management-path" }] }, false],
+  ["a risk that release 0.30 showed without its code", unread, { ...read, risks: [coded("c", [], "shown")] }, true],
   ["a further device", undefined, read, false],
   ["a missing device", read, undefined, false],
 ])("whether the approval of a device's part covers %s", (_name, approved, now, isSame) => {

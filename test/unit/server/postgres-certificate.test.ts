@@ -8,12 +8,13 @@ import { monitorPostgresCertificate } from "../../../server/operations/system/po
 const ROOT = encodeURIComponent(fileURLToPath(import.meta.url));
 
 test.for([
-  ["db.invalid/t", true],
+  ["db.invalid/t?sslmode=prefer", true],
   ["db.invalid/t?sslmode=disable", true],
   ["db.invalid/t?sslmode=require&sslrootcert=missing.crt", true],
   ["db.invalid/t?sslmode=prefer&sslrootcert=ROOT", true],
-  ["localhost,db.invalid/t", true],
-  ["127.0.0.1.invalid/t", true],
+  ["localhost,db.invalid/t?sslmode=prefer", true],
+  ["127.0.0.1.invalid/t?sslmode=prefer", true],
+  ["db.invalid/t", false],
   ["db.invalid/t?sslmode=require&sslrootcert=ROOT", false],
   ["db.invalid/t?sslmode=verify-ca&sslrootcert=ROOT", false],
   ["db.invalid/t?sslmode=verify-full", false],

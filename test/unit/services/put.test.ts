@@ -4,6 +4,7 @@ import { SMALL_MODULES } from "../../../bench/plan/small-modules.ts";
 import { displayValue } from "../../../model/value.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { readSubmission } from "../../../services/documents/documents.ts";
+import { withMarks } from "../../../services/put/guard-marks.ts";
 import { presentInMemory } from "../../../services/put/memory/present-in-memory.ts";
 import { requestInMemory } from "../../../services/put/memory/request-in-memory.ts";
 import { put } from "../../../services/put/put.ts";
@@ -142,4 +143,11 @@ describe("after a revert", () => {
     const { result } = await afterRevert(port("a", { mtu: 1300 }));
     expect(diagnosticsOf(result)).toMatchObject([{ code: "revert-conflict" }]);
   });
+});
+
+test.each([true, undefined])("a split copy is removed like its original: keepsExisting %s", (keepsExisting) => {
+  const submission = { isGuarded: true, unfiled: [{ name: "copy", splitFrom: "desks" }] };
+  const context = { request: { submission }, previous: new Map([["desks", { details: { keepsExisting } }]]) };
+  const markOf = (name) => withMarks(context, { name }).details?.keepsExisting;
+  expect([markOf("copy"), markOf("new")]).toEqual([keepsExisting, true]);
 });

@@ -63,3 +63,9 @@ test.each([
 ])("%j is refused with its line and setting", async (text, message) => {
   await expect(configOf(text)).rejects.toThrow(message);
 });
+
+test("a removed setting gives a warning, and the others still count", async () => {
+  const config = await configOf("api:\n  port: 8470\n  earlierCli: 0.11.3\n");
+  expect(config.api).toEqual({ port: 8470 });
+  expect(config.warnings).toEqual([expect.stringContaining("api.earlierCli was removed")]);
+});

@@ -117,6 +117,20 @@ describe.each([
     expect(verdict(model, under("ospf 1", "network 10.0.20.0 0.0.0.255 area 0"), { config })).toBe("free");
   });
 
+  test("without a rollback timer, each routing session and the control-plane filter count", () => {
+    const bgp = "router bgp 1\n neighbor 10.0.20.2 remote-as 2\n neighbor 10.0.20.3 remote-as 3";
+    const config = CONFIG.replace(/ip route.*/u, bgp);
+    const shutPeer = under("remote-as 2", "neighbor 10.0.20.2 shutdown");
+    expect(verdict(model, shutPeer, { config })).toBe("warned");
+    expect(verdict(model, shutPeer, { config, lacksTimer: true })).toBe("guarded");
+    expect(verdict(model, shutPeer, { config: `${CONFIG}${bgp}\n`, lacksTimer: true })).toBe("free");
+    const newPeer = under("remote-as 2", "neighbor 10.0.20.4 remote-as 4");
+    expect(verdict(model, newPeer, { config, lacksTimer: true })).toBe("free");
+    const filter =
+      model === ios ? "control-plane\n service-policy input COPP" : "system control-plane\n ip access-group NOC in";
+    expect(verdict(model, add(filter))).toBe("guarded");
+  });
+
   test("the last port of the VLAN, a first ACL entry and the servers of a remote user count", () => {
     expect(verdict(model, shut("Ethernet3"), { config: CONFIG.replace("10,20", "20") })).toBe("guarded");
     const config = CONFIG.replace(/ \d+ permit.*\n/gu, "");

@@ -209,7 +209,7 @@ export function pageTests(world) {
   });
 
   test("compliance shows results, waivers, and who introduced a violation", async () => {
-    await page.goto("compliance");
+    await page.goto("compliance?running=false");
     await expectText(column("Results").first(), /2 fail\s+1 unknown\s+1 waived\s+194 pass/u);
     await expectLayout("compliance");
     await link("minimum-mtu-on-ethernet-ports").click();

@@ -37,9 +37,9 @@ function addedNodes(before: ResourceLab, after: ResourceLab, ignored: readonly s
     .sort();
 }
 
-/** A further VLAN in the original's instance is an object of its own, and no setting. */
+/** A further VLAN or bridge domain in the original's instance is an object of its own, and no setting. */
 function isInOtherVlan(path: string): boolean {
-  const name = /\/vlans\/vlan\[name='([^']*)'\]/u.exec(path)?.[1];
+  const name = /\/(?:vlans\/vlan|bridge-domains\/domain)\[name='([^']*)'\]/u.exec(path)?.[1];
   return name !== undefined && !name.includes(String(ORIGINAL));
 }
 

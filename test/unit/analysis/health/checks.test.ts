@@ -12,7 +12,9 @@ import { readSubmission } from "../../../../services/documents/documents.ts";
 import { checkFileSchema, readCheckFile } from "../../../../services/documents/checks/check-file.ts";
 import type { CheckSpec } from "../../../../services/documents/checks/check-spec.ts";
 import { instanceChecks } from "../../../../services/compile/compile-checks.ts";
-import { DeviceState, devicePath } from "../../../../analysis/health/device-state.ts";
+import { checkRead } from "../../../../activities/device/health/state-of.ts";
+import type { CheckRead } from "../../../../analysis/health/check-read.ts";
+import { devicePath } from "../../../../analysis/health/device-state.ts";
 import { planChecks } from "../../../../analysis/health/plan-checks.ts";
 import { checkFailures, holdSecondsOf, readBaseline } from "../../../../analysis/health/run-checks.ts";
 import { BGP, ROUTER_MODULES } from "../../../support/health/routers.ts";
@@ -30,8 +32,8 @@ type Ports = Readonly<Record<string, object>>;
 const ports = (states: Ports): object => ({
   "openconfig-interfaces:interfaces": { interface: Object.entries(states).map(([name, state]) => ({ name, state })) },
 });
-const device = (data: object, of = model): DeviceState =>
-  new DeviceState(of, () => Promise.resolve(stateFromJson(of.schema, JSON.stringify(data), { ...of, target: "r1" })));
+const device = (data: object, of = model): CheckRead =>
+  checkRead({ readState: async () => stateFromJson(of.schema, JSON.stringify(data), { ...of, target: "r1" }) }, of);
 
 async function failures(check: CheckSubject, before: Ports, after: Ports): Promise<readonly string[]> {
   const baseline = await readBaseline(check, device(ports(before)), jsonTree(schema, ports({ a: {} })));
@@ -45,7 +47,13 @@ describe("status checks", () => {
   it("report what was up and is down or missing, unless excepted", async () => {
     expect(
       await failures(stayUp, { a: up, b: up, c: down, d: up, x1: up, "y.5": up }, { a: down, c: down, d: up }),
-    ).toEqual(["interface a was up and is down", "interface b was up and is missing"]);
+    ).toEqual(["interface a: up -> down", "interface b: up -> absent"]);
+  });
+
+  it("work on a device that reports a status which its modules lack", async () => {
+    const odd = { "oper-status": "FLAPPING" };
+    await expect(device(ports({ a: up, b: odd })).tables("interfaces")!()).rejects.toThrow("invalid value");
+    expect(await failures(stayUp, { a: up, b: odd }, { a: down, b: odd })).toEqual(["interface a: up -> down"]);
   });
 
   it("do not pass because state is hidden", async () => {
@@ -154,9 +162,23 @@ describe("path checks", () => {
       profile: { ...model.profile, quirks: { ...model.profile.quirks, secrets } },
     };
     const shown = { "ring-token": "held", "has-secret": true };
-    const state = device({ "vpn:vpn": { config: { pin: "1" }, state: { pin: "1", "peer-psk": "2", ...shown } } }, vpn);
+    const { state } = device(
+      { "vpn:vpn": { config: { pin: "1" }, state: { pin: "1", "peer-psk": "2", ...shown } } },
+      vpn,
+    );
     expect([...(await state.values("/vpn")).values.values()]).toEqual([{ config: {}, state: shown }]);
     expect(errors(devicePath(vpn, "/vpn/state/pin"))).toContain("cannot be checked");
+  });
+
+  it("never see a URL with a password, as a value or as a key", async () => {
+    const text = `module copy { namespace "urn:copy"; prefix c; container copy {
+      leaf target { type string; } list mirror { key site; leaf site { type string; } } } }`;
+    const schema = valueOf(compileYang([{ name: "copy.yang", text }], { implement: "all", features: "all" }));
+    const url = "ftp://archive:wren@192.0.2.9/";
+    const { state } = device({ "copy:copy": { target: url, mirror: [{ site: url }] } }, { ...model, schema });
+    const { values, unreadable } = await state.values("/copy");
+    expect([...values.values()]).toEqual([{ target: "(redacted)" }]);
+    expect(JSON.stringify(unreadable)).not.toContain("wren");
   });
 
   it("never see a secret in state data", async () => {
@@ -164,7 +186,7 @@ describe("path checks", () => {
       { "neighbor-address": "192.0.2.1", state: { "session-state": "IDLE", "auth-password": "hidden" } },
     ];
     const protocols = { protocol: [{ identifier: "BGP", name: "BGP", bgp: { neighbors: { neighbor } } }] };
-    const state = device({
+    const { state } = device({
       "openconfig-network-instance:network-instances": { "network-instance": [{ name: "default", protocols }] },
     });
     const path = `${BGP}/neighbors/neighbor/state`;

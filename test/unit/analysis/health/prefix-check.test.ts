@@ -5,7 +5,8 @@ import { compileYang } from "../../../../model/yang/compile-yang.ts";
 import { standardProfile } from "../../../../plan/device/profile/standard-profile.ts";
 import { checkText } from "../../../../plan/text/check-text.ts";
 import { stateFromJson } from "../../../../providers/read-state.ts";
-import { DeviceState } from "../../../../analysis/health/device-state.ts";
+import { checkRead } from "../../../../activities/device/health/state-of.ts";
+import type { CheckRead } from "../../../../analysis/health/check-read.ts";
 import { planChecks } from "../../../../analysis/health/plan-checks.ts";
 import { checkFailures, readBaseline } from "../../../../analysis/health/run-checks.ts";
 import { ROUTER_MODULES } from "../../../support/health/routers.ts";
@@ -145,14 +146,12 @@ describe.each(FAMILIES)("$name", ({ modules, state }) => {
   it.each(["bgp-prefixes=90", `bgp-prefixes=90%@${PEER}`])("%s", async (flag) => {
     const { change, checks } = await planned(sources, flag);
     const check = valueOf(checks)[0]!;
-    const device = (accepted: number | undefined, session = "established"): DeviceState =>
-      new DeviceState(change, () =>
-        Promise.resolve(
-          stateFromJson(change.schema, JSON.stringify(state(accepted, session)), { ...change, target: "r1" }),
-        ),
-      );
+    const device = (accepted: number | undefined, session = "established"): CheckRead => {
+      const reply = stateFromJson(change.schema, JSON.stringify(state(accepted, session)), { ...change, target: "r1" });
+      return checkRead({ readState: async () => reply }, change);
+    };
     const baseline = await readBaseline(check, device(800), change.before);
-    const found = async (now: DeviceState): Promise<string> => (await checkFailures(check, now, baseline)).join();
+    const found = async (now: CheckRead): Promise<string> => (await checkFailures(check, now, baseline)).join();
 
     expect(checkText(check)).toMatch(/keeps? 90% of/u);
     expect(await found(device(720))).toBe("");

@@ -6,6 +6,7 @@ import { exemptDeletions } from "../../../../plan/state/exempt-deletions.ts";
 import { withPrefixLists } from "../../../../plan/state/list-prefixes.ts";
 import { UNKNOWN_ROUTING, startProblem } from "../../../../plan/state/required-tables.ts";
 import { comparisonLines, stateFailures, stateReportLines } from "../../../../plan/state/state-text.ts";
+import { isStatement, statedExceptions } from "../../../../plan/state/stated-losses.ts";
 import { NO_MODEL, stateRow } from "../../../../plan/state/tables.ts";
 
 const [A, B, C] = ["198.51.100.0/28", "198.51.100.16/28", "198.51.100.32/28"];
@@ -280,8 +281,50 @@ test("a deleted prefix is exempt on another device only if one device is changed
   expect(exempt(deletes, { device: "r2" })).toEqual([[A], undefined, undefined]);
 });
 
+describe("a stated loss", () => {
+  const leaf = { peers: { [CUSTOMER]: { received: [A, B] }, [ISP]: { received: [B, C] } } };
+
+  test("of a peer covers, on another device, the prefixes that only it supplies", async () => {
+    const edge = (...all) => ({ peers: { [PARTNER]: { received: all }, [ISP]: { sent: all } } });
+    const own = { name: "e1", tables: await read(edge(A, B)) };
+    const except = statedExceptions([CUSTOMER], own, [{ name: "leaf", tables: await read(leaf) }]);
+    expect(await failures(edge(A, B), edge(), { except })).toEqual([noRoute(B), withdrawn(B)]);
+  });
+
+  test("of one device's port covers its prefixes, and not the same port elsewhere", async () => {
+    const tables = await read({ igp: { eth1: [A], eth2: [B] } });
+    const lost = async (name) => {
+      const except = statedExceptions(["r1:eth1"], { name, tables }, []);
+      return stateFailures(compareTables(tables, await read({ igp: { eth2: [B] } }), { except }));
+    };
+    expect(await lost("r1")).toEqual([]);
+    expect(await lost("r2")).toEqual(["interface eth1: up -> absent", noRoute(A)]);
+  });
+
+  test("of a port covers the BGP session in its subnet", async () => {
+    const tables = await read({ ...leaf, igp: { eth2: [] } });
+    const [{ groups }] = tables.at(-1).lists;
+    groups.push({ protocol: "connected", port: "eth2", prefixes: ["203.0.113.4/30"] });
+    expect(statedExceptions(["eth2"], { name: "leaf", tables }, [])).toEqual([
+      "eth2",
+      CUSTOMER,
+      `${A}@default`,
+      "203.0.113.4/30@default",
+    ]);
+  });
+
+  test("names one prefix, peer or port", () => {
+    const valid = [A, `${A}@red`, "2001:db8::/32", "2001:DB8::1@red", ISP, "Gi0/1.10", "r1:et-0/0/0:1"];
+    expect(valid.filter((each) => !isStatement(each))).toEqual([]);
+    expect(["", "*", "bgp", "a b", "10.0.0.0/33", "10.0.0/8", "10.0.0.256"].filter(isStatement)).toEqual([]);
+  });
+});
+
 describe("the except that a failed check names", () => {
-  const entriesOf = (comparison, omitted) => exceptHint(comparison, omitted)[0]?.split("except: ")[1].split(", ");
+  const entriesOf = (comparison, omitted) =>
+    exceptHint(comparison, omitted)[0]
+      ?.split(/(?:except|expect-loss): /u)[1]
+      .split(", ");
 
   function allowing(before, after, terms = {}) {
     const except = entriesOf(compareTables(before, after, terms));
@@ -325,7 +368,7 @@ describe("the except that a failed check names", () => {
     const report = { name: "r1", after: "b", ...compareTables(await read(receiving(A)), await read(receiving())) };
     const hasHint = (terms) =>
       stateReportLines({ kind: "rolled-back", state: [{ ...report, ...terms }] }).some((line) =>
-        line.includes("except"),
+        line.includes("--expect-loss"),
       );
     expect([{ checked: true }, {}, { checked: true, isUndo: true }].map(hasHint)).toEqual([true, false, false]);
   });

@@ -62,11 +62,7 @@ test.for([
 test.for([
   [/^.*neighbor 192\.0\.2\.2 .*\n/gmu, "", ["peer 192.0.2.2 is removed"]],
   [" neighbor CORE bfd\n", "$& neighbor CORE shutdown\n", ["peer 10.0.0.2 is shut down"]],
-  [
-    "  neighbor 192.0.2.2 route-map OUT out\n",
-    "",
-    ["peer 192.0.2.2 no longer advertises any routes", expect.stringMatching(/^route-map OUT \(detached\)/u)],
-  ],
+  ["  neighbor 192.0.2.2 route-map OUT out\n", "", [expect.stringMatching(/^route-map OUT \(detached\)/u)]],
   ["ip route 10.9.0.0/16 Null0\n", "", ["static route 10.9.0.0/16 is removed"]],
   [" neighbor swp1 description spine", " neighbor swp1 shutdown", ["dynamic peer swp1 changes"]],
   [

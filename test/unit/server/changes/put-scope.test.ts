@@ -40,7 +40,8 @@ test("a secretRef is read at every put", async () => {
 
 test("a rotated secret conflicts with an unchanged file that sets the old one", async () => {
   vi.stubEnv("WORD", "damson");
-  const yaml = service("login", HASH, { secretRef: "env:WORD" }) + service("literal", HASH, "damson");
+  vi.stubEnv("OLD", "damson");
+  const yaml = service("login", HASH, { secretRef: "env:WORD" }) + service("old", HASH, { secretRef: "env:OLD" });
   await adopted(USER, yaml);
   vi.stubEnv("WORD", "medlar");
   await expect(lab.plan({ kind: "put", yaml })).rejects.toThrow("gets different values in one submission");

@@ -1,5 +1,6 @@
 /** Imports, drift checks and plans on a device with unmanaged nodes and secrets. */
 import { afterEach, expect, test, vi } from "vitest";
+import { importReportLines } from "../../../../client/cli/devices/import-text.ts";
 import { deviceScope } from "../../../../server/inventory/devices/import/device-scope.ts";
 import type { DeviceProfile } from "../../../../plan/device/device-profile.ts";
 import { noQuirks } from "../../../../plan/device/device-quirks.ts";
@@ -35,8 +36,9 @@ test("cases 107, 143: an unreadable node is listed, not absent and not written",
   await open(sys(`<mtu>1500</mtu>${rule("a")}${rule("b")}${rule("c")}`));
   const faulty = `<mtu>0</mtu>${rule("a")}${rule("b")}${rule("b", "<action>x</action>")}${rule("c")}`;
   lab.show(reply(sys(faulty)));
-  expect(await lab.drift()).toMatchObject({ kind: "in-sync", unmanaged: 2 });
+  expect(await lab.drift()).toMatchObject({ kind: "drift", operations: 0, undecided: 2, unmanaged: 2 });
   expect(await lab.import()).toMatchObject({ kind: "unchanged", unmanaged: 2 });
+  expect(await lab.drift()).toMatchObject({ kind: "in-sync", unmanaged: 2 });
   expect((await deviceScope(lab.store, DEVICE))?.unmanaged[0]).toMatchObject({ path: "/box:sys/mtu" });
   expect((await lab.plan({ kind: "accept" })).nothingToDo).toBe(true);
   await expect(lab.plan({ kind: "put", yaml: setting("/box:sys/mtu", 9000) })).rejects.toThrow(
@@ -49,6 +51,52 @@ test("cases 107, 143: an unreadable node is listed, not absent and not written",
   await lab.import();
   expect(await deviceScope(lab.store, DEVICE)).toBeUndefined();
 });
+
+test.each([
+  ["r1", { kind: "imported", changed: 1 }],
+  ["other", { kind: "drift", differences: 1, imported: { revision: 2, changed: 1, unfit: 0 } }],
+])("an import takes a newly readable node, and never the host name (%s)", async (host, outcome) => {
+  await open(sys("<host>r1</host><mtu>0</mtu>"));
+  lab.show(reply(sys(`<host>${host}</host><mtu>1500</mtu>`)));
+  expect(await lab.import("record", "list")).toMatchObject(outcome);
+  expect(await desired()).toMatch(/"r1".*"1500"/u);
+});
+
+test("an import lists a new node that was always readable as drift, and records no revision", async () => {
+  await open(sys("<host>r1</host>"));
+  lab.show(reply(sys("<host>r1</host><mtu>1500</mtu>")));
+  expect(await lab.import("record", "list")).toEqual({
+    kind: "drift",
+    device: DEVICE,
+    differences: 1,
+    report: expect.any(String),
+  });
+  expect(await lab.store.currentRevision()).toBe(1);
+});
+
+test.each(["preview", "record"] as const)(
+  "an import with drift names the nodes that new modules remove (%s)",
+  async (mode) => {
+    await open(sys("<host>r1</host>"));
+    await lab.record(setting("/box:sys/mtu", 9000));
+    await lab.changeModules(
+      scopeModules.map(({ name, text }) => ({
+        name: `new-${name}`,
+        text: text.replace(/leaf mtu .*9216"; \} \}/u, ""),
+      })),
+    );
+    lab.show(reply(sys("<host>other</host>")));
+    const outcome = await lab.import(mode, "list");
+    if (outcome.kind !== "drift") throw new Error(outcome.kind);
+    const revision = mode === "record" ? 3 : 2;
+    expect(outcome).toMatchObject({ differences: 1, imported: { revision, unfit: 1, affectedServices: ["one"] } });
+    expect(await lab.store.currentRevision()).toBe(revision);
+    const report = JSON.parse(await lab.store.documents.getText(outcome.report));
+    expect(JSON.stringify(importReportLines("r1", report, "drift"))).toMatch(
+      /not imported.*other.*invalid under the new modules.*9000.*Service one/u,
+    );
+  },
+);
 
 test("deleting an ancestor is drift, and is planned only when allowed by name", async () => {
   await open(sys("<host>r1</host>"));
@@ -87,18 +135,18 @@ test("case 142: desired nodes of another model family are neither drift nor writ
   lab.show(reply(sys("<mtu>1500</mtu>")));
   expect((await lab.drift()).kind).toBe("in-sync");
   await expect(lab.plan({ kind: "put", yaml: setting("/box-view:view/mtu", 9000) })).rejects.toThrow("managedModules");
-  expect(await lab.import()).toMatchObject({ kind: "imported", evidence: 0 });
+  expect(await lab.import("record", "list")).toMatchObject({ kind: "imported", evidence: 0 });
   expect(await desired()).not.toContain("box-view");
 });
 
-test("cases 111, 126: secrets are not stored, and a preview stores no look-alike", async () => {
+test("secrets and their look-alikes are not stored", async () => {
   await open(sys(`${user("$0$damson")}<user><name>short</name><hash>qzx</hash></user>${COMMUNITY}`));
   lab.show(reply(sys("<user><name>ops</name><password>medlar</password></user>")));
-  expect((await lab.import("preview")).scopeReport).toBeDefined();
-  expect(await storedText()).not.toMatch(/damson|qzx|quince|medlar/);
+  await lab.import("preview");
   await lab.import();
-  expect((await deviceScope(lab.store, DEVICE))?.possibleSecrets).toEqual(["/box:sys/box:user/box:password"]);
-  expect((await lab.import("preview")).kind).toBe("unchanged");
+  expect(await desired()).toMatch(/password","value":\{"hmac"/u);
+  expect(await storedText()).not.toMatch(/damson|qzx|quince|medlar/);
+  expect((await lab.import("preview", "list")).kind).toBe("unchanged");
 });
 
 test("values stored in clear text are no drift, are not printed, and are encrypted by the next import", async () => {
@@ -128,22 +176,28 @@ test("a service that set a secret in clear text stays consistent, and its remova
   await lab.record(setting("/box:sys/user[name='ops']/hash", "medlar"));
   lab.show(reply(sys(user("medlar"))));
   lab.changeProfile({ quirks: tolerant.quirks });
-  expect((await lab.import()).kind).toBe("unchanged");
+  expect((await lab.import("record", "list")).kind).toBe("unchanged");
   expect(JSON.stringify(await lab.plan({ kind: "remove", service: "one" }))).not.toMatch(/damson|medlar/);
 });
 
 const HASH = "/box:sys/user[name='ops']/hash";
 
-test("case 126: a literal password is planned as a fingerprint, with a warning", async () => {
+test.each([
+  [HASH, "$$0$$${params.word}"],
+  ["/box:sys/user[name='ops']/password", "medlar"],
+  ["/box:sys/host", "ftp://ops:${params.word}@example.net"],
+])("a literal secret at %s is refused with the reference to write", async (path, value) => {
   await open(sys(user("$6$damson")));
-  const plan = await lab.plan({
-    kind: "put",
-    yaml: setting(HASH, "$$0$$${params.word}", { word: "medlar", site: "north" }),
-  });
-  expect(plan.section).toMatchObject({ operations: [{ op: "replace" }] });
-  expect(plan.section.findings).toContainEqual(expect.objectContaining({ kind: "secret-literal", path: HASH }));
-  expect(JSON.stringify(plan)).not.toMatch(/damson|medlar/);
-  expect(JSON.stringify(plan)).toContain("north");
+  const refused = lab.plan({ kind: "put", yaml: setting(path, value, { word: "medlar" }) });
+  const diagnostics = [{ code: "rule-secret-literal", expected: "value: { secretRef: env:NAME }" }];
+  await expect(refused).rejects.toMatchObject({ cause: { diagnostics } });
+});
+
+test("returned: clear undoes a wrong guess", async () => {
+  const secrets = [{ leaf: "password", returned: "clear" } as const, { leaf: "host", returned: "clear" } as const];
+  const xml = "<host>ftp://a:quince@b</host><user><name>ops</name><password>medlar</password></user>";
+  await open(sys(xml), { quirks: { ...noQuirks, secrets: [...secrets, ...tolerant.quirks.secrets] } });
+  expect((await desired()).match(/quince|medlar/gu)).toHaveLength(2);
 });
 
 test("a secretRef is resolved on the server and never stored in clear text", async () => {

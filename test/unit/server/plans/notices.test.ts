@@ -6,7 +6,7 @@ import { asNotices, storedNotices } from "../../../../server/base/stored/notices
 import { changeDigest } from "../../../../server/integrations/ci/change-digest.ts";
 import { jsonDigest } from "../../../../server/base/json-digest.ts";
 import { changeParts, readPart } from "../../../../server/delivery/plans/carry/change-parts.ts";
-import { changeDifferences, partDifference } from "../../../../server/delivery/plans/carry/compare-changes.ts";
+import { changeDifferences } from "../../../../server/delivery/plans/carry/compare-changes.ts";
 import { parseUnreadChanges } from "../../../../server/base/stored/notices/released-notices.ts";
 import { changesShownFor, firstChanges, unreadNotices } from "../../../../server/base/stored/notices/unread-changes.ts";
 
@@ -60,7 +60,7 @@ function stored({ proposal = {}, added = [], contents = undefined, unread = unde
     ...(unread && { unread }),
     ...(notices.length > 0 && { notices }),
   });
-  return { digest: put(headerDocument(header)), contents: contents && put(contents) };
+  return { digest: put(headerDocument(header)), contents: contents && put({ options: {}, ...contents }) };
 }
 
 const withKind = (kind: string, text: string) => stored({ proposal: storedNotices(asNotices(kind, [text])) });
@@ -100,13 +100,11 @@ describe("the warnings of a change", () => {
 
 describe("the changes shown for an unread device", () => {
   const partOf = async (plan) => (await changeParts(context, stored({ unread: ["r2"], ...plan }))).devices.get("d2");
-  const unreadChanges = firstChanges(
-    new Map([
-      ["VLAN 10 is removed", ["d1", "d2"]],
-      ["VLAN 20 is removed", ["d1"]],
-    ]),
-  );
-  const SHOWN = { isPredicted: true, risks: ["VLAN 10 is removed"] };
+  const unreadChanges = firstChanges([
+    { text: "VLAN 10 is removed", devices: ["d1", "d2"] },
+    { text: "VLAN 20 is removed", devices: ["d1"] },
+  ]);
+  const SHOWN = { isPredicted: true, risks: [{ message: "VLAN 10 is removed" }] };
 
   test("come from the plan's contents, whatever its warnings say", async () => {
     expect(await partOf({ added: ["reworded"], contents: { unreadChanges } })).toMatchObject(SHOWN);
@@ -126,40 +124,13 @@ describe("the changes shown for an unread device", () => {
   });
 
   test("are unknown if the header has no room for all", () => {
-    const many = firstChanges(new Map(Array.from({ length: 2000 }, (_, vlan) => [`create vlan ${vlan}`, ["d1"]])));
+    const many = firstChanges(
+      Array.from({ length: 2000 }, (_, vlan) => ({ text: `create vlan ${vlan}`, devices: ["d1"] })),
+    );
     expect(changesShownFor(many, "d1")).toBeUndefined();
     const notices = unreadNotices(many, new Map([["d1", "r1"]]));
     expect([notices.length, notices[0]]).toEqual([501, "r1, in desired state: create vlan 0."]);
   });
-});
-
-test("an approval from before filters were compared covers the same operations, and a later one only the same findings", async () => {
-  const part = (effects, operations = []) => {
-    const impact = effects.some(({ filter }) => filter) ? { ordinary: 1, disruptive: 1 } : { ordinary: 1 };
-    const section = { name: "r2", operations: [], checks: [{ kind: "state" }], services: [], findings: [], impact };
-    return readPart(
-      { schemaOf: async () => undefined },
-      { ...section, cli: { commands: operations }, effects },
-      undefined,
-    );
-  };
-  const compared = (finding) => ({ kind: "filter", message: "list", operations: [], filter: { findings: [finding] } });
-  const vague = await part([{ kind: "ACL", message: "ACL a, which is in use, changes", operations: [] }]);
-  const earlier = { ...vague, predatesFilters: true };
-  const now = await part([compared("now permits tcp/22")]);
-  expect(partDifference(earlier, now)).toBeUndefined();
-  expect(partDifference(earlier, await part([compared("now permits tcp/22")], ["other"]))).toBeDefined();
-  expect(partDifference(now, await part([compared("now permits tcp/23")]))).toBeDefined();
-  expect(partDifference(await part([]), now)).toBeDefined();
-});
-
-test.each([
-  [undefined, true],
-  [{}, true],
-  [{ comparesFilters: true }, undefined],
-])("a plan with the contents %j predates the comparison of filters: %s", async (contents, expected) => {
-  const { devices } = await changeParts(context, stored({ contents }));
-  expect(devices.get("d2").predatesFilters).toBe(expected);
 });
 
 test("a note that effects are not computed is no part of the change", async () => {

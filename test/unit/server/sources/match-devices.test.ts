@@ -96,7 +96,7 @@ test("a device that is not active keeps its variables and address", () => {
 const INSIDE = { networks: ["192.0.2.0/24"] };
 
 test.each<[string, Partial<MatchInput>, object, boolean]>([
-  ["an admin's sync", {}, {}, true],
+  ["an admin's sync, inside networks", {}, INSIDE, true],
   ["a schedule", { isAttended: false }, {}, false],
   ["a schedule, inside networks", { isAttended: false }, INSIDE, true],
   ["an admin's sync, outside networks", {}, { networks: ["198.51.100.0/24", "2001:db8::/32"] }, false],
@@ -114,6 +114,15 @@ test.each<[string, Partial<MatchInput>, object, boolean]>([
   expect(match({ ...input, devices, records: [] }, settings).matches[0]?.contact?.credentials).toBe(
     isContacted ? "env:NET" : undefined,
   );
+});
+
+test("without networks, an admin's sync follows a pinned device to its new address, but adds none", () => {
+  const devices = [source({ address: "192.0.2.9" })];
+  expect(match({ devices }).matches[0]?.contact).toEqual({ address: "192.0.2.9:830" });
+  expect(match({ devices, records: [] })).toMatchObject({
+    matches: [],
+    notes: [{ kind: "not-added", message: expect.stringContaining("networks") }],
+  });
 });
 
 test.each<Partial<DeviceRecord>>([

@@ -103,6 +103,14 @@ test.each([
   expect(await discover(text)).toEqual({ found, skipped: [] });
 });
 
+test.each([
+  ["rules", { rules: [{ path: port("${params.p}", "mtu"), value: 1500 }] }, "delete-object"],
+  ["resources", { resources: [{ kind: "Interface", spec: { name: "${params.p}", mtu: 1500 } }] }, undefined],
+])("only a service of rules deletes what it adopted: a template with %s", async (_title, content, onRemove) => {
+  const { proved } = await (await device()).discover({ definition: definition({ p: {} }, content) });
+  expect(proved.map(({ body }) => (parse(body) as { onRemove?: string }).onRemove)).toEqual([onRemove]);
+});
+
 test("a computed value is left to the proof", async () => {
   const rules = [{ path: port("eth${params.n}", "mtu"), value: "${params.n * 4500}" }];
   const { found, skipped } = await discover(definition({ n: INTEGER }, { rules }));

@@ -142,7 +142,7 @@ test("case 335: a document with lists is exclusive, so that a put deletes an ent
   const lab = await imported(dns("192.0.2.1"), port("eth0"), port("eth1", { ipv4: ["10.0.0.1/31"] }));
   const before = lab.text();
   const { proved } = await lab.discover();
-  expect(proved.map(({ body }) => body.split("\n")[0])).toEqual(["spec:", "exclusive: true", "exclusive: true"]);
+  expect(proved.map(({ body }) => body.split("\n")[1])).toEqual(["spec:", "exclusive: true", "exclusive: true"]);
   const documents = proved.map((draft, index) => documentText(draft, `found-${index}`, ["r1"])).join("---\n");
   await lab.put([dns("192.0.2.66")]);
   lab.forgetServices();
@@ -158,13 +158,13 @@ test("a list that is not read whole is not exclusive", async () => {
   misread(({ ipv4 }) => ({ ipv4: ipv4.slice(0, 1) }));
   const { proved, skipped } = await lab.discover();
   expect(skipped).toEqual([]);
-  expect(proved.map(({ body }) => body.split("\n")[0])).toEqual(["exclusive: false", "exclusive: true"]);
+  expect(proved.map(({ body }) => body.split("\n")[1])).toEqual(["exclusive: false", "exclusive: true"]);
 });
 
 test("a User does not claim the other users", () => {
   const spec = { name: "noc", sshKeys: ["ssh-rsa AAAA"] };
   const { body, fallback } = resourceCandidate({ kind: "User", name: "noc", spec, nodes: [] });
-  expect([body.split("\n")[0], fallback]).toEqual(["exclusive: false", undefined]);
+  expect([body.split("\n")[1], fallback]).toEqual(["exclusive: false", undefined]);
 });
 
 test("fields that a family or an object does not show are listed once for all devices", async () => {
@@ -203,6 +203,6 @@ test("fields that a family or an object does not show are listed once for all de
 test("a spec is written with VLAN ranges and without empty lists", () => {
   const spec = { name: "1", ipv4: [], vrf: undefined, switchport: { mode: "trunk", vlans: [5, 10, 11, 12] } };
   expect(resourceCandidate({ kind: "Interface", name: "1", spec, nodes: [] }).body).toBe(
-    'exclusive: true\nspec:\n  name: "1"\n  switchport: { mode: trunk, vlans: [5, 10-12] }\n',
+    'onRemove: delete-object\nexclusive: true\nspec:\n  name: "1"\n  switchport: { mode: trunk, vlans: [5, 10-12] }\n',
   );
 });

@@ -135,7 +135,7 @@ test("a service keeps its nodes, and the rest of its area gets a document", asyn
   await lab.put([resource("Native", "label", { subtrees: [{ path: "/box", value: { label: "a" } }] })]);
   const findings = await lab.discover();
   const [rest] = findings.proved.filter(({ kind }) => kind === "Native");
-  expect(rest.body).toBe('spec:\n  subtrees:\n    - { path: "/box/serial", value: s1 }\n');
+  expect(rest.body).toBe('onRemove: delete-object\nspec:\n  subtrees:\n    - { path: "/box/serial", value: s1 }\n');
   expect(findings.share).toMatchObject({ owned: 1, rest: [] });
   await lab.put(documentText(rest, "rest", ["r1"]));
   lab.remove("rest");

@@ -38,6 +38,8 @@ test.for([
   [[SET, "{ revert: mtu }", "{ revert: mtu }"], "work.yaml:6:15", "an earlier step already reverts mtu"],
   [["{ delete: { path: /mtu } }"], "work.yaml:4:7", "delete names no device"],
   [["{ load: { device: leaf1 } }"], "work.yaml:4:7", "load needs either file or text"],
+  [["{ load: { device: leaf1, text: a, also: [{ device: spine2 }] } }"], "work.yaml:4:46", "either file or text"],
+  [["{ load: { device: leaf1, text: a, also: [{ device: l*, text: b }] } }"], "work.yaml:4:56", "leaf1 is given two"],
   [["{ set: { device: leaf1, path: /mtu, value: } }"], "work.yaml:4:", "value is empty"],
   [["{ put: absent.yaml }"], "work.yaml:4:12", "there is no file absent.yaml"],
   [["{ delete: { device: role=core, path: /mtu } }"], "work.yaml:4:25", "role=core"],
@@ -47,6 +49,16 @@ test.for([
   const text = expand(steps).diagnostics.map(formatDiagnostic).join("\n");
   expect(text).toContain(place);
   expect(text).toContain(message);
+});
+
+test("a load gives each device its own lines, in one edit", () => {
+  const load = '{ load: { text: "to leaf1", also: [{ device: leaf1, file: drain.cfg }] } }';
+  const [{ steps }] = expand([load], "each: spine2").value;
+  expect(steps[0].label).toBe("load text, drain.cfg");
+  expect(steps[0].change).toMatchObject({
+    devices: ["d-2", "d-l"],
+    edit: { file: { text: "to leaf1" }, also: [{ devices: ["d-l"], file: { text: "router bgp 65002\n" } }] },
+  });
 });
 
 describe("each", () => {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { definitionLines, definitionWarnings } from "../../../../plan/review/services/definition-lines.ts";
 import { documentDiff } from "../../../../services/review/document-diff.ts";
-import { hideSecrets } from "../../../../services/review/document-secrets.ts";
+import { fixedSecrets, hideSecrets } from "../../../../services/review/document-secrets.ts";
 
 const rules = (count: number, value: number): object[] =>
   Array.from({ length: count }, (_, at) => ({ path: `/p${String(at)}`, value }));
@@ -91,4 +91,25 @@ test("references to secrets and other values stay readable", () => {
     definitions: [{ definition: "inner", parameters: { code: "${params.code}", mtu: 9000 } }],
   };
   expect(hideSecrets([document], [inner], isPin)).toEqual([document]);
+});
+
+test.each([
+  ["snmp-server community kestrel ro ${params.acl}", true],
+  ["username ${params.user} secret 0 kestrel role ${params.role}", true],
+  ["snmp-server host 192.0.2.1 version 2c kestrel udp-port ${params.port}", true],
+  ["snmp-server community ${params.word} ro ${params.acl}", false],
+  ["username admin secret sha512 ${params.hash}", false],
+  ["snmp-server host 192.0.2.1 vrf mgmt version 2c ${params.word}", false],
+  ["neighbor 192.0.2.1 password 7 prefix-${params.word}", false],
+  ["set security ike policy p pre-shared-key ascii-text ${params.psk}", false],
+  ["set security ike policy p pre-shared-key ascii-text kestrel", true],
+  ["set system ntp authentication-key 1 type md5 value ${params.key}", false],
+  ["ntp authentication-key 1000 md5 ${params.key}", false],
+  ["ntp authentication-key 1000 md5 kestrel ${params.encoding}", true],
+  ["standby 1 authentication md5 key-chain ${params.chain}", false],
+  ["standby 1 authentication md5 key-chain gateways", false],
+  ["set system login password minimum-length ${params.n}", false],
+  ["set system login password minimum-length 12", false],
+])("the line %j has a literal secret: %s", (lines, expected) => {
+  expect(fixedSecrets({ rules: [{ lines }] }, () => true).rules.length > 0).toBe(expected);
 });

@@ -1,0 +1,241 @@
+/** A change is applied once it is saved, and only what was approved is saved. */
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { eventually } from "../support/eventually.ts";
+import { startReceiver } from "../support/identity/webhook-receiver.ts";
+import { TWO_PORTS, exampleModules, interfaceXml, mtuPath, startSite } from "../support/pipeline-site.ts";
+import { UNDRAIN, drain, mtu, procedureLab } from "../support/procedure-lab.ts";
+import { runInProcess } from "../support/run-cli.ts";
+import { shiftClock } from "../support/shifted-clock.ts";
+
+const WITH_STARTUP = { offer: { startup: "offered" } };
+const FULL = {
+  id: "full",
+  operation: "save",
+  occurrence: "every",
+  action: { kind: "fail", tag: "operation-failed", message: "flash is full" },
+};
+let site, hook;
+
+beforeAll(async () => {
+  hook = await startReceiver();
+  site = await startSite({ config: { webhooks: [hook.settings] } });
+  site.atEnd(hook.stop);
+});
+afterAll(() => site.stop());
+
+const tenure = (...argv) => runInProcess(argv, { TENURE_HOME: site.folder, TENURE_ACTOR: "anna" });
+const json = async (...argv) => JSON.parse((await tenure(...argv, "--json")).out);
+const jumbo = (device, ...flags) => json("set", device, mtuPath(), "9000", ...flags);
+const approve = ({ plan, digest }) => tenure("approve", plan, "--digest", digest);
+const changeOf = async ({ plan }) => (await site.plan(plan)).change;
+const eventsOf = ({ plan }) => hook.requests.map(({ event }) => event).filter(({ data }) => data.change === plan);
+const event = (plan, type) => eventually(type, () => eventsOf(plan).find((each) => each.type === type));
+const reported = async ({ plan }) => (await json("changes", "--since", "-1h")).rows.find((row) => row.plan === plan);
+
+async function overGnmi(name, settings, initialConfigXml = TWO_PORTS) {
+  const device = await site.start(name, { gnmi: {}, initialConfigXml });
+  const access = { address: `127.0.0.1:${device.ports.gnmi}`, hostKey: undefined, tls: { ca: device.tls.ca } };
+  await site.add({ name, provider: "gnmi", ...access, modules: exampleModules(), ...settings });
+  await site.importOf(name);
+  return device;
+}
+
+describe("a change whose save fails", () => {
+  test("is pending everywhere, and applied once a retry succeeds", async () => {
+    const [device] = await site.imported(["full"], WITH_STARTUP);
+    device.setFaults([FULL]);
+    const plan = await jumbo("full");
+    expect(await approve(plan)).toMatchObject({ code: 5, out: expect.stringContaining("is pending: full: not saved") });
+    expect(await tenure("plan", "watch", plan.plan)).toMatchObject({ code: 5 });
+    expect((await tenure("changes")).out).toContain(plan.plan);
+    expect(await reported(plan)).toMatchObject({ outcome: "not-saved", detail: expect.stringContaining("flash") });
+    expect((await event(plan, "plan.failed")).data).toMatchObject({ status: "pending", reason: "not-saved" });
+    expect(eventsOf(plan).map(({ type }) => type)).not.toContain("plan.applied");
+
+    device.setFaults([]);
+    expect((await event(plan, "plan.applied")).data).toMatchObject({ status: "applied" });
+    expect(device.configXml("startup")).toContain("9000");
+    expect((await tenure("changes")).out).not.toContain(plan.plan);
+    expect(await reported(plan)).toMatchObject({ outcome: "applied" });
+  });
+
+  test("needs attention after the retries, until a later change is saved", async () => {
+    const [device] = await site.imported(["stuck"], WITH_STARTUP);
+    device.setFaults([FULL]);
+    const plan = await jumbo("stuck");
+    await approve(plan);
+    const realNow = Date.now;
+    const clock = vi.spyOn(Date, "now").mockImplementation(() => realNow() + 16 * 60_000);
+    onTestFinished(() => clock.mockRestore());
+    expect(await tenure("plan", "watch", plan.plan)).toMatchObject({
+      code: 1,
+      out: expect.stringMatching(/needs attention: stuck: not saved.*tenure device save stuck/u),
+    });
+    expect(await tenure("plan", "cancel", plan.plan)).toMatchObject({ code: 1 });
+    clock.mockRestore();
+
+    device.setFaults([]);
+    expect(await approve(await json("set", "stuck", mtuPath("eth1"), "1400"))).toMatchObject({ code: 0 });
+    expect(await changeOf(plan)).toMatchObject({ status: "applied" });
+  });
+
+  test("is applied once a user states that the device need not be saved", async () => {
+    const [device] = await site.imported(["volatile"], WITH_STARTUP);
+    device.setFaults([FULL]);
+    const plan = await jumbo("volatile");
+    await approve(plan);
+    await tenure("device", "set", "volatile", "--no-save");
+    expect(await changeOf(plan)).toMatchObject({ status: "applied" });
+  });
+});
+
+describe("drift", () => {
+  const SAVED_TOO = "also saves the out-of-band changes";
+  const drift = (device, text) => device.edit(interfaceXml("eth1", `<description>${text}</description>`));
+  const settled = (plan, status) =>
+    eventually(status, async () => (await changeOf(plan)).status === status || undefined);
+
+  test("is saved if the review has said so, also by a retry", async () => {
+    const [device] = await site.imported(["listed"], WITH_STARTUP);
+    drift(device, "trial");
+    device.setFaults([{ ...FULL, occurrence: 1 }]);
+    const plan = await jumbo("listed");
+    expect((await tenure("plan", "show", plan.plan)).out).toContain(SAVED_TOO);
+    await approve(plan);
+    await settled(plan, "applied");
+    expect(device.configXml("startup")).toMatch(/9000[^]*trial/u);
+  });
+
+  test("needs no approval on a device that saves each commit", async () => {
+    const [device] = await site.imported(["lasting"], { offer: { startup: "none" } });
+    drift(device, "trial");
+    const plan = await jumbo("lasting");
+    expect((await tenure("plan", "show", plan.plan)).out).not.toContain(SAVED_TOO);
+    drift(device, "other");
+    expect(await approve(plan)).toMatchObject({ code: 0 });
+  });
+
+  test.for([
+    ["planned again", []],
+    ["allowed", ["--allow-unrelated"]],
+  ])("that is new since the review is not saved when the change is %s, until it is accepted", async ([how, flags]) => {
+    const name = how.replace(" ", "-");
+    const [device] = await site.imported([name], WITH_STARTUP);
+    drift(device, "reviewed");
+    const plan = await jumbo(name, ...flags);
+    drift(device, "trial");
+    expect(await approve(plan)).toMatchObject({ code: 1, out: expect.stringContaining("drift that nobody approved") });
+    expect(await changeOf(plan)).toMatchObject({ status: "needs-attention" });
+    expect(await tenure("device", "save", name)).toMatchObject({ code: 1 });
+    expect(device.configXml("running")).toContain("9000");
+    expect(device.configXml("startup")).not.toMatch(/9000|trial/u);
+
+    await approve(await json("plan", "create", "--device", name, "--direction", "accept"));
+    expect(await tenure("device", "save", name)).toMatchObject({ code: 0 });
+    expect(device.configXml("startup")).toMatch(/9000[^]*trial/u);
+    expect(await changeOf(plan)).toMatchObject({ status: "applied" });
+  });
+
+  test.for([
+    ["replanned", []],
+    ["tolerant", ["--allow-unrelated"]],
+  ])("that was reviewed is saved by the %s change after another plan", async ([name, flags]) => {
+    const [device] = await site.imported([name], WITH_STARTUP);
+    drift(device, "trial");
+    const plan = await jumbo(name, ...flags);
+    await approve(await json("set", name, mtuPath("eth1"), "1400"));
+    expect(await approve(plan)).toMatchObject({ code: 0 });
+    expect(device.configXml("startup")).toContain("9000");
+  });
+
+  test("that appears before a retry is not saved by it", async () => {
+    const [device] = await site.imported(["retried"], WITH_STARTUP);
+    device.setFaults([FULL]);
+    const plan = await jumbo("retried");
+    await approve(plan);
+    drift(device, "trial");
+    device.setFaults([]);
+    await settled(plan, "needs-attention");
+    expect(device.configXml("startup")).not.toContain("trial");
+  });
+
+  test("that the review of a procedure listed is saved by its steps", async () => {
+    const [device] = await site.imported(["stepped"], WITH_STARTUP);
+    drift(device, "trial");
+    const plan = await procedureLab(site).create({ steps: [drain("stepped"), mtu("stepped"), UNDRAIN] });
+    expect((await tenure("plan", "show", plan.plan)).out).toContain(SAVED_TOO);
+    expect(await approve(plan)).toMatchObject({ code: 0 });
+    expect(device.state().saved).toBe(true);
+  });
+
+  test("that the review of a device test listed is saved by both of its saves", async () => {
+    const [device] = await site.imported(["tested"], { offer: { startup: "offered", confirmedCommit: "none" } });
+    drift(device, "trial");
+    const plan = await json("device", "test", "tested");
+    expect((await tenure("plan", "show", plan.plan)).out).toContain(SAVED_TOO);
+    expect(await site.apply(plan)).toMatchObject({ state: "applied" });
+    expect([device.state().saved, (await site.show("tested")).attention]).toEqual([true, undefined]);
+  });
+
+  test("makes device save refuse, and marks no device as not saved", async () => {
+    const [device] = await site.imported(["manual"], WITH_STARTUP);
+    drift(device, "trial");
+    expect(await tenure("device", "save", "manual")).toMatchObject({
+      code: 1,
+      err: expect.stringContaining("tenure drift manual"),
+    });
+    expect([device.state().saved, (await site.show("manual")).attention]).toEqual([false, undefined]);
+  });
+});
+
+describe("a device without a way to save", () => {
+  test("takes a change only once a user has stated that it need not be saved", async () => {
+    const device = await overGnmi("unstated", { save: undefined });
+    const refused = { code: 1, err: expect.stringContaining("tenure device set unstated --no-save") };
+    expect(await tenure("set", "unstated", mtuPath(), "9000")).toMatchObject(refused);
+    await site.imported(["beside"]);
+    await device.setNetwork("unreachable");
+    expect(await tenure("set", "unstated,beside", mtuPath(), "9000", "--policy", "per-device")).toMatchObject(refused);
+    await device.setNetwork("reachable");
+    await tenure("device", "set", "unstated", "--no-save");
+    expect(await approve(await jumbo("unstated"))).toMatchObject({ code: 0 });
+  });
+
+  test("still gets an open change, also when that is planned again", async () => {
+    const device = await overGnmi("open", { save: false });
+    const plan = await jumbo("open");
+    await tenure("device", "set", "open", "--save");
+    device.edit(interfaceXml("eth1", "<description>trial</description>"));
+    expect(await approve(plan)).toMatchObject({ code: 0 });
+    expect(device.configXml("running")).toContain("9000");
+  });
+});
+
+test("a change needs attention while a device that ignored its confirm lacks it", async () => {
+  const names = ["deaf", "edited", "undone-later"];
+  const initialConfigXml = interfaceXml("eth0", "<type>ethernet</type><mtu>1400</mtu>");
+  // Over NETCONF, a lock would show that the commit is still pending.
+  const deaf = await overGnmi("deaf", { providerOptions: { commitConfirmed: "true" } }, initialConfigXml);
+  const [edited, undoneLater] = await site.imported(names.slice(1), { initialConfigXml });
+  deaf.setFaults([{ id: "deaf", operation: "confirm", occurrence: 1, action: { kind: "ignore" } }]);
+  const plans = [];
+  for (const name of names) plans.push(await jumbo(name));
+  for (const plan of plans)
+    expect(await approve(plan)).toMatchObject({ code: 0, out: expect.stringContaining("is applied") });
+  const statuses = () => Promise.all(plans.map(async (plan) => (await changeOf(plan)).status));
+  deaf.setFaults([]);
+  deaf.fireTimer();
+  edited.edit(interfaceXml("eth0", "<mtu>2000</mtu>"));
+
+  shiftClock(3_600_000);
+  onTestFinished(() => shiftClock(0));
+  await site.drift(names);
+  undoneLater.edit(initialConfigXml);
+  await site.drift(names);
+  expect(await statuses()).toEqual(["needs-attention", "applied", "applied"]);
+  expect((await tenure("changes")).out).toContain(plans[0].plan);
+  expect((await event(plans[0], "plan.spoiled")).data.cause).toContain("deaf: it has lost the change");
+
+  await approve(await json("plan", "create", "--device", "deaf", "--direction", "enforce"));
+  expect(await statuses()).toEqual(["applied", "applied", "applied"]);
+});
