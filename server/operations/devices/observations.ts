@@ -163,7 +163,6 @@ async function importRead(
   read: StoredRead,
 ): Promise<ImportOutcome> {
   const { scope, ...running } = await observedDevice(context, device, observation, read);
-  const key = `import/${submission}/${device}`;
   const keeps = desired === "keep";
   if (running.items.length === 0 && empty === "refuse" && !keeps) {
     return {
@@ -174,16 +173,16 @@ async function importRead(
       ...scope,
     };
   }
-  const commit = { key, actor, cause: { kind: "import", submission, observation } } as const;
+  const key = `import/${submission}/${device}`;
+  const request: ImportRun = { mode, commit: { key, actor, cause: { kind: "import", submission, observation } } };
   const stored = desired === undefined ? await context.store.desiredDevice(device) : undefined;
   const drift = stored && (await importDrift(context, stored, { ...running, ...scope }));
-  if (drift !== undefined) return importBesideDrift(context, { ...running, scope }, drift, { mode, commit });
+  if (drift !== undefined) return importBesideDrift(context, { ...running, scope }, drift, request);
   const observed = keeps ? await withDesiredItems(context, running) : running;
   const takesModules = keeps || (stored !== undefined && stored.moduleSet !== running.moduleSet);
-  const pending = await pendingRefusal(context.store, observed, takesModules ? "modules" : "running");
-  if (pending !== undefined) return { kind: "failed", device, code: "ChangePending", message: pending, ...scope };
-  const { before, body, recorded } =
-    mode === "preview" ? await changeOfImport(context, key, observed) : await recordedChange(context, observed, commit);
+  const change = await importUnlessPending(context, observed, takesModules ? "modules" : "running", request);
+  if ("kind" in change) return { ...change, ...scope };
+  const { before, body, recorded } = change;
   const unchanged = changesNothing(body);
   const { content, items, columns, moduleSet } = observed;
   const count = columns === undefined ? items.length : nodeCount(columns);
@@ -233,19 +232,16 @@ async function importBesideDrift(
   context: ServerContext,
   { device, observation, moduleSet, scope }: TypedObservation & { readonly scope: ScopeSummary },
   drift: ImportDrift,
-  { mode, commit }: { readonly mode: "record" | "preview"; readonly commit: Parameters<typeof recordedChange>[2] },
+  request: ImportRun,
 ): Promise<ImportOutcome> {
   const { store } = context;
   const { items, unmanaged } = drift;
   const observed = { device, observation, moduleSet, items };
-  const pending = await pendingRefusal(store, observed, "modules");
-  if (pending !== undefined) return { kind: "failed", device, code: "ChangePending", message: pending, ...scope };
-  const { before, body, recorded } =
-    mode === "preview"
-      ? await changeOfImport(context, commit.key, observed)
-      : await recordedChange(context, observed, commit);
+  const change = await importUnlessPending(context, observed, "modules", request);
+  if ("kind" in change) return { ...change, ...scope };
+  const { before, body, recorded } = change;
   const revision = recorded ?? (await store.currentRevision());
-  if (mode === "record") {
+  if (request.mode === "record") {
     await learnFromRevision(context, body);
     await acceptAllBut(context, { device, moduleSet, ...scope }, unmanaged);
     await recordScope(store, device, scope.scopeReport);
@@ -271,13 +267,30 @@ async function importBesideDrift(
   };
 }
 
+interface ImportRun {
+  readonly mode: "record" | "preview";
+  readonly commit: Omit<Parameters<GraphStore["commitRevision"]>[0], "body">;
+}
+
+async function importUnlessPending(
+  context: ServerContext,
+  observed: TypedObservation,
+  source: "running" | "modules",
+  { mode, commit }: ImportRun,
+): Promise<ImportChange | Extract<ImportOutcome, { readonly kind: "failed" }>> {
+  const message = await pendingRefusal(context.store, observed, source);
+  if (message !== undefined) return { kind: "failed", device: observed.device, code: "ChangePending", message };
+  return mode === "preview" ? changeOfImport(context, commit.key, observed) : recordedChange(context, observed, commit);
+}
+
 /** Redacts its secrets, and adds the file of each service. */
 async function storeReport(
   context: ServerContext,
   { device, moduleSet }: TypedObservation,
   report: ImportReport,
 ): Promise<string> {
-  const [schema, record] = [await context.schemaOf(moduleSet), await context.device(device)];
+  const schema = await context.schemaOf(moduleSet);
+  const record = await context.device(device);
   const changes = redactChanges(report.changes, schema, (node, text) => context.isSecret(record, node, text));
   const byName = new Map((await context.store.services()).map((each) => [each.name, each]));
   const services = report.services.map((each) => ({ ...each, ...fileOf(byName.get(each.service)) }));
@@ -351,7 +364,7 @@ const staleImports = createMutex();
 async function recordedChange(
   context: ServerContext,
   observed: TypedObservation,
-  commit: Omit<Parameters<GraphStore["commitRevision"]>[0], "body">,
+  commit: ImportRun["commit"],
 ): Promise<ImportChange> {
   const record = async (): Promise<ImportChange> => {
     const change = await changeOfImport(context, commit.key, observed);

@@ -2,7 +2,7 @@
 import type { GraphStore } from "../../../graph/store.ts";
 import type { Item } from "../../../model/item.ts";
 import type { DeviceWrites } from "../../../services/desired-state.ts";
-import { sameValue } from "../../../services/ownership/revert.ts";
+import { hasValueOf, keptWrites } from "../../../services/ownership/kept-writes.ts";
 import { lateDevicesOf } from "../../delivery/plans/lifecycle/plan-questions.ts";
 import { unfinishedPlans } from "../../inventory/transactions/unfinished-plans.ts";
 
@@ -34,16 +34,8 @@ export async function pendingRefusal(
 }
 
 /** A write that a later revision has replaced is no loss. */
-async function discardsAny(
-  store: GraphStore,
-  { device, items }: Imported,
-  { put, remove }: DeviceWrites,
-): Promise<boolean> {
-  const before = (await store.desiredDevice(device))?.items;
+async function discardsAny(store: GraphStore, { device, items }: Imported, writes: DeviceWrites): Promise<boolean> {
+  const { put, remove } = keptWrites(await store.desiredDevice(device), writes);
   const after = new Map(items.map((item) => [item.path, item]));
-  const has = (found: Item | undefined, item: Item): boolean => found !== undefined && sameValue(found, item);
-  return (
-    put.some(({ item }) => has(before?.get(item.path)?.item, item) && !has(after.get(item.path), item)) ||
-    remove.some((path) => before?.has(path) !== true && after.has(path))
-  );
+  return put.some(({ item }) => !hasValueOf(after.get(item.path), item)) || remove.some((path) => after.has(path));
 }

@@ -33,10 +33,8 @@ export async function refreshServices(
   const { store } = context;
   const services = await findServices(store, names);
   const outdated = await outdatedServices(context, services);
-  const present = await readPresentInputs(store);
-  const refresh: string[] = [];
+  const { refresh, warnings, add } = await emptySelection(context, names);
   const unknown: string[] = [];
-  const warnings: Diagnostic[] = [];
   for (const service of services) {
     const { name } = service;
     const reasons = outdated.get(name) ?? [];
@@ -45,9 +43,7 @@ export async function refreshServices(
       if (service.details?.inputs === undefined) unknown.push(name);
       continue;
     }
-    const left = names === undefined ? await leftOut(context, service, present) : undefined;
-    if (left === undefined) refresh.push(name);
-    else warnings.push(left);
+    await add(service);
     if ((await writtenTargets(context, service)) === undefined) warnings.push(selectorUnknown(name));
   }
   if (unknown.length > 0) warnings.push(inputsUnknown(unknown));
@@ -83,15 +79,28 @@ export async function upgradeServices(
       `definition ${definition} has no instances; services that nest it follow with tenure service refresh`,
     );
   const behind = services.filter((each) => isInstance(each) && each.definition.document !== wanted.document);
-  const present = await readPresentInputs(store);
+  const { refresh, warnings, add } = await emptySelection(context, names);
+  for (const service of behind) await add(service);
+  return start(context, { refresh, repair, upgrade: { definition, version } }, { change, actor }, warnings);
+}
+
+interface Selection {
+  readonly refresh: string[];
+  readonly warnings: Diagnostic[];
+  /** Adds the service, or a warning that says why it is left out. */
+  readonly add: (service: ServiceState) => Promise<void>;
+}
+
+async function emptySelection(context: ChangeContext, names: readonly string[] | undefined): Promise<Selection> {
+  const present = await readPresentInputs(context.store);
   const refresh: string[] = [];
   const warnings: Diagnostic[] = [];
-  for (const service of behind) {
+  async function add(service: ServiceState): Promise<void> {
     const left = names === undefined ? await leftOut(context, service, present) : undefined;
     if (left === undefined) refresh.push(service.name);
     else warnings.push(left);
   }
-  return start(context, { refresh, repair, upgrade: { definition, version } }, { change, actor }, warnings);
+  return { refresh, warnings, add };
 }
 
 async function start(

@@ -14,7 +14,7 @@ import {
 import { isReasonToTryLater, passesByItself } from "../../../../plan/lifecycle/lasting-approvals.ts";
 import { stateFailures } from "../../../../plan/state/state-text.ts";
 import type { DeviceWrites } from "../../../../services/desired-state.ts";
-import { sameValue } from "../../../../services/ownership/revert.ts";
+import { keptWrites } from "../../../../services/ownership/kept-writes.ts";
 import { dueAgain } from "../../../intent/state/state-steps.ts";
 import { storedRollout } from "../../transactions/rollout/stored-rollout.ts";
 import { planScope } from "../../../base/stored/plan-scope.ts";
@@ -110,11 +110,8 @@ async function deviceState(
 }
 
 /** False if later revisions have replaced or reverted all of the writes. */
-async function isWanted(store: GraphStore, { device, put, remove }: DeviceWrites): Promise<boolean> {
-  const items = (await store.desiredDevice(device))?.items;
-  const isKept = ({ item }: DeviceWrites["put"][number]): boolean => {
-    const present = items?.get(item.path)?.item;
-    return present !== undefined && sameValue(present, item);
-  };
-  return items !== undefined && (put.some(isKept) || remove.some((path) => !items.has(path)));
+async function isWanted(store: GraphStore, writes: DeviceWrites): Promise<boolean> {
+  const desired = await store.desiredDevice(writes.device);
+  const { put, remove } = keptWrites(desired, writes);
+  return desired !== undefined && put.length + remove.length > 0;
 }
