@@ -408,7 +408,7 @@ export const AREAS: readonly Area[] = [
     sources: OUTPUT,
     tests: [
       ...tests("integration/client", "*"),
-      ...tests("integration/api", "api-cli"),
+      ...tests("integration/api", "api-cli api-cli-plans"),
       ...tests("pipeline", "bad-input everyday quiet-plans review story"),
     ],
     story: tests("pipeline", "everyday"),
