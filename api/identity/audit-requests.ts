@@ -135,7 +135,8 @@ function startedFields({ body, audit }: FastifyRequest, reply: RunReply | undefi
     devices: auditNames(Array.isArray(devices) ? devices.map(String) : []),
   } as const;
   if (reply.submission === undefined) return started;
-  const [title, ticket] = ["title", "comment"].map((name) => auditText(textField(body, name)));
+  const title = auditText(textField(body, "title"));
+  const ticket = auditText(textField(body, "comment"));
   const detail = audit?.detail ?? optionsText(body, ["name", "mode", "direction"]);
   return { ...started, change: planOfSubmission(reply.submission), title, ticket, detail };
 }

@@ -145,10 +145,8 @@ export class ConfigChange {
     const { schema } = this.trees.before;
     const { found, unread } = readResources(kind, this.family, { schema, desired, bridgeIds });
     const objects = new Map<string, DeviceObject>();
-    for (const [
-      key,
-      { spec, nodes, allFilters: filters, session, vlanNodes = [], unreadFields, endsImplicitly },
-    ] of found)
+    for (const [key, each] of found) {
+      const { spec, nodes, allFilters: filters, session, vlanNodes = [], unreadFields, endsImplicitly } = each;
       objects.set(key, {
         ...subjectOf(kind, spec),
         spec,
@@ -161,6 +159,7 @@ export class ConfigChange {
         localAs: session?.localAs,
         vlanPaths: pathsOf(vlanNodes),
       });
+    }
     for (const each of unread) {
       const key = subjectKey(kind, each);
       const paths = [...(objects.get(key)?.paths ?? []), ...pathsOf(each.nodes)];

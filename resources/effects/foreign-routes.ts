@@ -6,10 +6,12 @@ import { when } from "./wording.ts";
 
 /** Routes that reach a peer only because its export policies see the whole routing table. */
 export function foreignRouteEffects(label: string, before: DeviceObject, after: DeviceObject): CodedText[] {
-  const [old = [], now = []] = [before.foreignProtocols, after.foreignProtocols];
+  const old = before.foreignProtocols ?? [];
+  const now = after.foreignProtocols ?? [];
   const beyond = (these: readonly string[], others: readonly string[]): string =>
     others.includes(OTHER_PROTOCOLS) ? "" : these.filter((each) => !others.includes(each)).join(", ");
-  const [added, lost] = [beyond(now, old), beyond(old, now)];
+  const added = beyond(now, old);
+  const lost = beyond(old, now);
   return [
     ...when(
       added !== "",

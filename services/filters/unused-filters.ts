@@ -22,16 +22,16 @@ export function touchesOnlyUnusedFilters(plan: FilterPlan): boolean {
   const { filters = [], routing = [], effects, operations } = plan;
   if (filters.length === 0 || routing.length > 0) return false;
   if (effects.some(({ kind }) => kind !== "filter") || !filters.every(hasNoKnownUse)) return false;
-  const definitions = Map.groupBy(filters, ({ name }) => name);
+  const names = new Set(filters.map(({ name }) => name));
   const owned = new Set(filters.flatMap(({ name, paths }) => paths.flatMap((path) => definitionOf(name, path) ?? [])));
   const isOwn = (name: string, path: InstancePath): boolean => owned.has(definitionOf(name, path) ?? "");
-  const isInFilter = (path: InstancePath): boolean => definitions.keys().some((name) => isOwn(name, path));
+  const isInFilter = (path: InstancePath): boolean => names.values().some((name) => isOwn(name, path));
   if (!operations.flatMap(trafficPaths).every(isInFilter)) return false;
   const hasAccessList = filters.some(({ kind }) => kind.endsWith("access list"));
   return [plan.before, plan.after].every((tree) => {
     // A RADIUS server can attach an access list to a port by its name.
     if (hasAccessList && hasRadius(tree.roots)) return false;
-    const mentions = indexNames(tree, new Set(definitions.keys()));
+    const mentions = indexNames(tree, names);
     return mentions.entries().every(([name, all]) => all.every(({ path }) => isOwn(name, path)));
   });
 }

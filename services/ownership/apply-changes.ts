@@ -166,7 +166,8 @@ export function applyChanges(
     const effective = effectiveYields(change);
     for (const path of absentPaths(effective))
       deleteNodes(draft, draft.subtree(storedPath(draft, path)), { kind: "service", service }, explain);
-    const [once, lasting] = [yields.filter((each) => each.once), yields.filter((each) => !each.once)];
+    const once = yields.filter((each) => each.once);
+    const lasting = yields.filter((each) => !each.once);
     const after = assertYields(draft, service, lasting, explain, held.outputs);
     if (once.length > 0) assertYields(draft, service, once, explain, held.outputs);
     for (const link of before) draft.removeLink(link);

@@ -49,7 +49,8 @@ export async function avoidingExisting<T extends Allocated>(
   compile: (existing: ExistingValues) => Promise<Result<T>>,
 ): Promise<Result<T>> {
   const finder = new ClashFinder(devices);
-  const [certain, coincidences] = [[] as Clash[], new Set<string>()];
+  const certain: Clash[] = [];
+  const coincidences = new Set<string>();
   let suspected: readonly Clash[] = [];
   for (let round = 1; ; round += 1) {
     const result = await compile(skipped(certain, suspected));

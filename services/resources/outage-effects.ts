@@ -6,6 +6,7 @@ import { type Children, type DataTree, childrenIn, segmentOf } from "../../model
 import { missingFrom, nestedText, pathOf } from "../../plan/cli/placed-lines.ts";
 import { differingLines } from "../../plan/filters/cli/differing-lines.ts";
 import type { Effect } from "../../resources/effects/find-effects.ts";
+import { nodeNames } from "../filters/kind-objects.ts";
 
 /** Over a line and its blocks, or over the names of a node and its ancestors. `$1` is the expression's group. */
 type Rule = readonly [setting: RegExp, code: string, message: string];
@@ -59,9 +60,7 @@ const AFTER_RESTART = /^(?:on-startup|on-boot|timeout)$/u;
 export function outageEffects(before: DataTree, after: DataTree, hasPortRoles: boolean): readonly Effect[] {
   const dialect = dialectOf(before.schema);
   if (dialect === undefined)
-    return [...newSwitches(before.roots, after.roots, [])].flatMap((path) =>
-      effectsOf(NODES, path.map(({ name }) => name).join(" "), path),
-    );
+    return [...newSwitches(before.roots, after.roots, [])].flatMap((path) => effectsOf(NODES, nodeNames(path), path));
   const rules = hasPortRoles ? LINES : [...LINES, PORT_SHUTDOWN];
   const added = missingFrom(before, differingLines(dialect.root, before.roots, after.roots));
   return added.flatMap((line) => effectsOf(rules, nestedText(line), pathOf(line)));

@@ -52,8 +52,8 @@ export function unfilteredPeers(
   const unfiltered = [...read(draftView(draft))].filter(([, sessions]) => openFilters(sessions).length > 0);
   if (unfiltered.length === 0) return [];
   const before = read(new SubmissionView(schema, base));
-  const [peers, others] = [edits.filter(isPeerEdit), edits.filter((each) => !isPeerEdit(each))];
-  const byPeer = grouped(peers, ({ resource }) => keyOf(resource.summary));
+  const others = edits.filter((each) => !isPeerEdit(each));
+  const byPeer = grouped(edits.filter(isPeerEdit), ({ resource }) => keyOf(resource.summary));
   const stated = new Set(peersWithAllRoutes(base.device, changes, services).map(keyOf));
   return unfiltered.flatMap(([key, sessions]) => {
     const own = byPeer.get(key) ?? [];

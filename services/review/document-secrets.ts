@@ -130,7 +130,8 @@ export function fixedSecrets(
   document: unknown,
   isSecret: (steps: readonly string[], text: string) => boolean,
 ): { readonly rules: readonly string[]; readonly defaults: readonly string[] } {
-  const [rules, defaults] = [new Set<string>(), new Set<string>()];
+  const rules = new Set<string>();
+  const defaults = new Set<string>();
   const properties = member(member(document, "parameters"), "properties");
   const hasSecretForm = (value: unknown): boolean =>
     typeof value === "string" && !value.includes("${") && value.split(" ").concat(value).some(hasSecretValue);

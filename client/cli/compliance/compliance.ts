@@ -49,11 +49,12 @@ export function addCompliance(program: Command, cli: CliRun): void {
     run: async ({ session, args: [selector], options }) => {
       const { rule, revision, at, as, fix, desired } = options;
       if (fix !== undefined && as !== "text") throw usageError(`give either --fix or --as ${as}`);
-      if (fix !== undefined) return planFix(session, { rule: fix, selector, running: desired && false }, options);
+      if (fix !== undefined)
+        return planFix(session, { rule: fix, selector, running: desired ? false : undefined }, options);
       refuseFixFlags(options);
       if (session.form === "json" && as !== "text") throw usageError(`give either --json or --as ${as}`);
       const report = await session.api.call("GET /v1/compliance", {
-        query: { selector, rule, revision, at, running: desired && "false" },
+        query: { selector, rule, revision, at, running: desired ? "false" : undefined },
       });
       if (as === "text") session.result(report, () => reportText(report));
       else {

@@ -213,14 +213,10 @@ function nextSteps(
   const correct = isReadOnly
     ? `next: correct it on the device, or run: ${create} accept`
     : `next: ${create} enforce (or accept)`;
-  const undecided = findings.filter((each) => isUndecided(each) && !isUnmanagedChange(each));
   if (operations > 0) return [correct];
-  if (undecided.length === 0)
-    return [
-      findings.some(isUnmanagedChange)
-        ? `next: correct it on the device, or run: tenure import ${device} --overwrite-desired`
-        : correct,
-    ];
+  const undecided = findings.filter((each) => isUndecided(each) && !isUnmanagedChange(each));
+  const overwrite = `next: correct it on the device, or run: tenure import ${device} --overwrite-desired`;
+  if (undecided.length === 0) return [findings.some(isUnmanagedChange) ? overwrite : correct];
   return undecided.flatMap((finding) => {
     const step = finding.kind === "unmanaged" ? `next: activate it on the device, or run: ${create} accept` : correct;
     return findingPaths(finding).map((path) => `${step} --path ${shellWord(path)}`);

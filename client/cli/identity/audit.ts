@@ -70,9 +70,9 @@ async function newestEntries(api: ApiClient, filter: Filter, count: number): Pro
 }
 
 function row(entry: AuditEntry): readonly string[] {
-  const { time, action, subject = "-", result, detail, ...rest } = entry;
+  const { time, action, subject = "-", result, ...rest } = entry;
   const source = sourceText(rest);
-  const text = entryText({ ...rest, detail });
+  const text = entryText(entry);
   const details = [...(source === undefined ? [] : [`[${source}]`]), ...(text === undefined ? [] : [text])];
   if (rest.commit !== undefined) details.push(`from commit ${commitText(rest.commit)}`);
   return [timeText(time), peopleText(auditActor(entry) ?? "-", rest), action, subject, result, details.join(" ")];

@@ -52,7 +52,8 @@ export function addSecrets(program: Command, cli: CliRun): void {
     examples: ["tenure secrets recovery-key recovery.pem"],
     run: async ({ session, args }) => {
       refuseRemote(session.terminal.environment);
-      const [file, paths] = [argument(args, 0), dataPaths(session.dataFolder)];
+      const file = argument(args, 0);
+      const paths = dataPaths(session.dataFolder);
       await existingKeys(paths.secretKeys);
       const { publicKey, privateKey } = newRecoveryKey();
       await writeKeyFile(file, privateKey);

@@ -47,7 +47,8 @@ function notesOf(before: CliState, after: CliState, list: Chain): ListNotes {
   }));
   const added = rows.filter(({ isNew }) => isNew);
   const places = added.map(({ name, at }) => {
-    const [above, below] = [rows[at - 1]?.name, rows[at + 1]?.name];
+    const above = rows[at - 1]?.name;
+    const below = rows[at + 1]?.name;
     return coded(
       "entry-position",
       [name, above, below],

@@ -35,7 +35,9 @@ export async function deviceViews(store: GraphStore, devices: readonly DeviceRec
     ({ subject }) => (subject.kind === "device" ? subject.id : ""),
   );
   const failed = failedReads(all);
-  const [reach, recorded, imports] = [ofType("Reachable"), ofType(IN_SYNC), ofType(IMPORTED)];
+  const reach = ofType("Reachable");
+  const recorded = ofType(IN_SYNC);
+  const imports = ofType(IMPORTED);
   const overdue = overdueTest(store, devices);
   const syncOf = (id: string): SyncState =>
     syncStatus({

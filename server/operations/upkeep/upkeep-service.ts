@@ -70,7 +70,8 @@ export class UpkeepService {
   #runUnlessWithin(task: UpkeepTask, pauseMs: number): Promise<string> {
     return this.#mutex.run(async () => {
       const { settings, clock } = this.#options;
-      const [last, now] = [this.#log.table[task], clock()];
+      const last = this.#log.table[task];
+      const now = clock();
       if (settings[task] === undefined || last === undefined) return "skipped: it is not configured";
       if (Math.abs(now.getTime() - (last.succeededAt ?? 0)) < pauseMs) return "skipped: it ran recently";
       try {

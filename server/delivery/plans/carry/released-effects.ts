@@ -23,11 +23,10 @@ export async function haveSameRecomputedEffects(
   if (!isDeepStrictEqual(writeEffects(approved), writeEffects(now))) return false;
   // Two gaps of one command differ only in their sentences.
   if (furtherTexts(gapsOf(now), gapsOf(approved)).length > 0) return false;
-  const { profile, ...present } = await baseOf(context, now);
-  const [old, next] = [await baseOf(context, approved), present].map(({ planned, expected, operations }) =>
-    effectMeanings(sectionEffects(changeReader(profile)(planned, expected), operations)),
-  );
-  return isDeepStrictEqual(old, next);
+  const present = await baseOf(context, now);
+  const meaningsOf = ({ planned, expected, operations }: typeof present): ReturnType<typeof effectMeanings> =>
+    effectMeanings(sectionEffects(changeReader(present.profile)(planned, expected), operations));
+  return isDeepStrictEqual(meaningsOf(await baseOf(context, approved)), meaningsOf(present));
 }
 
 function writeEffects({ effects = [] }: PlanSection): readonly (readonly string[])[] {

@@ -229,17 +229,19 @@ async function refuse(store: GraphStore, plan: string, decision: Decision, why: 
   throw conflict(code, message, remedy ?? (await remedyOf(store, code, plan)));
 }
 
+/** Ends an update id. An open workflow of 0.30 may hold a reply in clear text under the id without it. */
+const ENCRYPTED_REPLY_SUFFIX = "-2";
+
 /**
  * A repeat after a lost reply must be the same update, so the id derives from the content, whatever address it comes
- * from. It also counts the refusals, because Temporal gives the same reply to an update id for ever. The
- * replies from before release 0.31 are not encrypted, so their ids are not used again.
+ * from. It also counts the refusals, because Temporal gives the same reply to an update id for ever.
  */
 async function updateIdOf(store: GraphStore, plan: string, { name, args }: Decision): Promise<string> {
   const earlier = (await store.approvals(plan)).filter(
     (entry) => entry.kind === "refusal" && entry.what === name,
   ).length;
   const digest = digestOf(canonicalJson({ plan, name, args: { ...args, credential: undefined, address: undefined } }));
-  return `${name}-${digest.slice(0, 32)}-${earlier}-2`;
+  return `${name}-${digest.slice(0, 32)}-${earlier}${ENCRYPTED_REPLY_SUFFIX}`;
 }
 
 async function remedyOf(store: GraphStore, code: string, plan: string): Promise<string | undefined> {

@@ -11,7 +11,7 @@ type Request = Pick<StorePlanRequest, "options" | "submission" | "follows">;
 const SHOWN_PROBLEMS = 3;
 
 /** A way back is never refused, and neither is a change that is approved already. */
-export function mustStateLosses({ options, submission, follows }: Request): boolean {
+function mustStateLosses({ options, submission, follows }: Request): boolean {
   const goesBack = submission?.kind === "revert" || submission?.kind === "rollback" || follows?.kind === "revert";
   return (
     !goesBack &&

@@ -45,7 +45,8 @@ export class PeriodicChecks {
 
   /** Empty between rounds. Leaves out paused devices, and those that a watch reads at least as often. */
   async due(watches: readonly DriftWatch[]): Promise<readonly string[]> {
-    const [store, everyMs] = [this.#store, this.#everyMs];
+    const store = this.#store;
+    const everyMs = this.#everyMs;
     if (performance.now() - this.#lastRound < everyMs / ROUNDS || !store.graph.isAvailable()) return [];
     this.#lastRound = performance.now();
     const watched = await watchedDevices(
