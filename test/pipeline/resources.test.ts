@@ -129,6 +129,19 @@ test("a change is cancelled if its waiting service is removed or reverted", asyn
   await approveWaitingPlan();
 });
 
+test("a waiting change names its device by the present name", async () => {
+  const waiting = await site.put(yaml(resource("Interface", "named", { name: "eth7", vrf: "green" }, { wait: true })));
+  const reason = async () => (await site.plan(waiting.plan)).change?.reason;
+  await site.apply(waiting);
+  expect(await reason()).toMatch(/^r1: service named waits/u);
+  await job.tenure("device", "rename", "r1", "r9");
+  const renamed = await reason();
+  await job.tenure("device", "rename", "r9", "r1");
+  await job.tenure("service", "remove", "named");
+  await approveWaitingPlan();
+  expect(renamed).toMatch(/^r9: service named waits/u);
+});
+
 test("a stored vendor document applies through the device, and a password stays secret", async () => {
   const secret = join(site.folder, "key");
   await writeFile(secret, "not-for-plans", { mode: 0o600 });

@@ -7,26 +7,28 @@ import type { DeviceId, RevisionBody, ServiceState } from "../../../../services/
 import { instanceDifferences } from "../../../../services/ownership/instance-differences.ts";
 import { waitingConditions, waitingDevices } from "../../../../services/resources/conditions.ts";
 
+/** Without the name of its device, which can change without a revision. */
+type WaitingWrite = Omit<WriteAtRisk, "name">;
+
 interface Known {
   readonly revision: number;
-  readonly writes: readonly WriteAtRisk[];
+  readonly writes: readonly WaitingWrite[];
 }
 
 /** Every read of a change asks, and only a revision changes the answer. */
 const known = new WeakMap<GraphStore, Known>();
 
 /** Without the services from before 0.31, whose changes were applied while they waited. */
-export async function waitingWrites(store: GraphStore): Promise<readonly WriteAtRisk[]> {
+export async function waitingWrites(store: GraphStore): Promise<readonly WaitingWrite[]> {
   const revision = await store.currentRevision();
   const last = known.get(store);
   if (last?.revision === revision) return last.writes;
-  const writes: WriteAtRisk[] = [];
+  const writes: WaitingWrite[] = [];
   for (const service of (await store.services()).filter(({ details }) => details?.isGuarded === true))
     for (const [device, [condition]] of Map.groupBy(waitingConditions(service), (each) => each.device)) {
-      const name = (await store.device(device))?.name ?? device;
       const message = `service ${service.name} waits: ${condition?.message ?? ""}`;
       for (const plan of await requestingPlans(store, service, device))
-        writes.push({ plan, device, name, message, waits: true });
+        writes.push({ plan, device, message, waits: true });
     }
   known.set(store, { revision, writes });
   return writes;

@@ -14,7 +14,9 @@ export async function writesAtRisk(store: GraphStore, plans: ReadonlySet<string>
   const index = await store.planIndex();
   const isAsked = ({ plan }: { readonly plan: string }): boolean =>
     plans.has(plan) || plans.has(index.get(plan)?.plan.step?.procedure ?? "");
-  const writes = (await waitingWrites(store)).filter(isAsked);
+  const writes: WriteAtRisk[] = [];
+  for (const write of (await waitingWrites(store)).filter(isAsked))
+    writes.push({ ...write, name: (await store.device(write.device))?.name ?? write.device });
   for (const { plan, device, message, since } of (await writeFacts(store, "Unsaved")).filter(isAsked)) {
     const record = await store.device(device);
     // With `--no-save`, a user has stated that it need not be saved.
