@@ -3,7 +3,7 @@ import { type TestProjectInlineConfiguration, defineConfig } from "vitest/config
 import { LARGE_UNIT_TESTS } from "./test/areas.ts";
 import { builtImports } from "./test/support/built-imports.ts";
 import { PATIENCE_MS } from "./test/support/eventually.ts";
-import { EveryRunFirst } from "./test/support/every-run-first.ts";
+import { LongestFirst } from "./test/support/longest-first.ts";
 import { CPU_TUNING } from "./test/support/v8-flags.ts";
 
 /** Set by `scripts/test.mjs`, which builds first. A direct `npx vitest` imports the sources. */
@@ -86,7 +86,7 @@ export default defineConfig({
   plugins: built ? [builtImports(import.meta.dirname)] : [],
   test: {
     pool: "forks",
-    sequence: { sequencer: EveryRunFirst },
+    sequence: { sequencer: LongestFirst },
     execArgv: [...HEAP_TUNING, ...CPU_TUNING],
     reporters: ["default", "./test/support/counts-reporter.ts"],
     env: {

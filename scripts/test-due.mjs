@@ -23,7 +23,7 @@ await runCommand(async () => {
   if (option === undefined) return 0;
   if (repository.changedSince("HEAD").some((path) => path !== RECORD))
     console.log("The runs test the last commit, without your uncommitted changes.");
-  const due = campaigns.filter(({ reason, isForRelease }) => reason !== undefined && !isForRelease);
+  const due = campaigns.filter(({ reason, mustBeNamed }) => reason !== undefined && !mustBeNamed);
   return runAndRecord(names.length === 0 ? due : names.map((name) => named(campaigns, name)), repository.head());
 });
 

@@ -57,6 +57,14 @@ export const IN_EVERY_RUN = [
   ...tests("integration/postgres", "open-plan"),
 ];
 
+/** Each takes over five minutes on two busy cores. They start first. */
+export const LONGEST_TESTS = [
+  ...tests("integration/docs", "guides tutorial"),
+  ...tests("compat", "releases"),
+  ...tests("peers", "gitea-flows frr-checked-changes frr-edits pull-families"),
+  ...tests("pipeline", "pull"),
+];
+
 const CLI_ENGINE = ["{codec,plan,providers}/cli/**", "{services,server/inventory}/dialects/**", "services/lines/**"];
 /** What commands print. The guides show it. */
 const OUTPUT = ["client/**", "bin/**", "plan/{review,text}/**", "services/review/**"];

@@ -8,6 +8,7 @@ const TRANSACTION = [
   "contract/transaction-record.ts",
 ];
 const WRITERS = ["providers/*/write/**", "providers/*/*-writer.ts", "providers/write.ts"];
+const ALL_CODE = ["**", "!**/*.md", "!test/green-runs.json"];
 
 export const CAMPAIGNS: readonly Campaign[] = [
   {
@@ -58,10 +59,6 @@ export const CAMPAIGNS: readonly Campaign[] = [
     judges: ["{codec/json,codec/xml,model/yang,model/patterns,services/cost}/**", "test/fuzz/**"],
     packages: ["saxes", "@marcbachmann/cel-js", "ajv"],
   },
-  {
-    name: "all",
-    command: ".ci/run --all",
-    judges: ["**", "!**/*.md", "!test/green-runs.json"],
-    isForRelease: true,
-  },
+  { name: "ci", command: ".ci/run", judges: ALL_CODE, mustBeNamed: true },
+  { name: "all", command: ".ci/run --all", judges: ALL_CODE, mustBeNamed: true },
 ];

@@ -1,6 +1,5 @@
-/** Stops a run of tests at the time in TENURE_STOP_AT, but never before the tests of every run have ended. */
+/** Stops a run of tests at the time in TENURE_STOP_AT. */
 import type { TestModule, TestSpecification, Vitest } from "vitest/node";
-import { isInEveryRun } from "./every-run-first.ts";
 
 export class TimeLimit {
   readonly #vitest: Vitest;
@@ -22,7 +21,7 @@ export class TimeLimit {
 
   /** Vitest lets the running tests and their hooks end, and starts no others. */
   #stopAfter(time: number): void {
-    if (Date.now() < time || this.stopped || this.#open.size === 0 || this.#open.values().some(isInEveryRun)) return;
+    if (Date.now() < time || this.stopped || this.#open.size === 0) return;
     this.stopped = new Set(this.#open.values().map(({ moduleId }) => moduleId));
     void this.#vitest.cancelCurrentRun("keyboard-input");
   }

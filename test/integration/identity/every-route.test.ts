@@ -191,7 +191,9 @@ test("a scoped role works on its own site, on no other, and on no route without 
       expect.soft(outside.status, what).toBe(403);
       expect.soft(outside.message, what).toMatch(new RegExp(`has ${role} on site=ams, .*(fra1|site=fra)`));
       expect.soft(outside.effects, what).toEqual([]);
-      const [entry] = (await api.as("viewer", `GET /v1/audit?actor=${caller}&limit=1`)).body;
+      // The result of an earlier request's run can be recorded at any time.
+      const entries = (await api.as("viewer", `GET /v1/audit?actor=${caller}`)).body;
+      const entry = entries.find(({ run }) => run === undefined);
       expect.soft(entry, what).toMatchObject({ result: "refused", code: "forbidden", detail: outside.message });
     }
   }

@@ -6,6 +6,7 @@ import { isWithin, listPathText } from "../../../model/path.ts";
 import { overridesOf } from "../../../services/overrides/overrides.ts";
 import { mergeFindings } from "../../../services/discovery/merge-findings.ts";
 import { Random } from "../../fuzz/random.ts";
+import { PATIENCE_MS } from "../eventually.ts";
 import { drawSetting } from "../resources/edits/draw-setting.ts";
 import { labWith, samplesOf } from "../resources/edits/sample-edits.ts";
 import { namesOn, shapeOf } from "../resources/edits/shapes.ts";
@@ -37,7 +38,7 @@ export function familyPullLaw(set: FamilyCase): void {
 
 /** `start` gives a device without services. It gets a twin, so most documents start as shared ones. */
 export function pullLaw(limits: Pick<FamilyCase, "lacks" | "moduleFaults">, start: () => Promise<ResourceLab>): void {
-  test("the files follow the devices", { timeout: 60_000 * ROUNDS }, async () => {
+  test("the files follow the devices", { timeout: PATIENCE_MS * ROUNDS }, async () => {
     const story = await Story.adopted(await start(), limits);
     for (let round = 0; round < ROUNDS; round += 1) await story.round(round % 3 === 2);
   });

@@ -9,8 +9,8 @@ export interface Campaign {
   readonly judges: readonly string[];
   /** The dependencies whose behaviour it checks. */
   readonly packages?: readonly string[];
-  /** It runs only if it is named. */
-  readonly isForRelease?: true;
+  /** It does not run with the others that are due. */
+  readonly mustBeNamed?: true;
 }
 
 /** Undefined if the run at `commit` still holds for the working tree. */
