@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { dataPaths } from "../../runtime/paths.ts";
 import { ROUNDS } from "../../server/operations/devices/watch/periodic-checks.ts";
-import { type Figure, comparedFigure } from "../figure.ts";
+import { type Figure, boundedFigure, comparedFigure, median } from "../figure.ts";
+import { interfaceName } from "../graph/network.ts";
 import type { FleetLab } from "./lab.ts";
 
 /** Slow enough that each round ends before the next starts. */
@@ -17,8 +18,11 @@ export async function periodicCheckFigures(lab: FleetLab): Promise<readonly Figu
   await restartWith(lab, "off");
   const check = await lab.timedServer("drift", () => lab.tenure("drift", "--all"));
   const idle = await lab.timedServer("idle", () => pause(1000 * seconds));
+  const twoRounds = (2 * seconds) / ROUNDS;
+  const alone = await approvalSeconds(lab, twoRounds);
   await restartWith(lab, `${String(seconds)}s`);
   const all = await lab.timedServer("periodic checks", () => everyDeviceRead(lab, 3 * seconds));
+  const beside = await approvalSeconds(lab, twoRounds);
   return [
     comparedFigure({
       name: `the periodic checks of ${String(length)} devices, against one drift check`,
@@ -27,7 +31,37 @@ export async function periodicCheckFigures(lab: FleetLab): Promise<readonly Figu
       atMost: 2,
       note: "without the CPU time of an idle server",
     }),
+    boundedFigure({
+      name: "the median approval beside those checks, over one without them",
+      unit: "times",
+      ours: median(beside) / median(alone),
+      atMost: 1.2,
+      note: `until the change is applied; ${median(alone).toFixed(2)} s without them`,
+    }),
+    boundedFigure({
+      name: "the slowest approval beside those checks",
+      unit: "s",
+      ours: Math.max(...beside),
+      note: `${Math.max(...alone).toFixed(2)} s without them`,
+    }),
   ];
+}
+
+/** Changes one device again and again for that long. Returns the time of each approval. */
+async function approvalSeconds(lab: FleetLab, seconds: number): Promise<readonly number[]> {
+  const device = lab.devices[0]?.simulator.name ?? "";
+  const path = `/interfaces/interface[name='${interfaceName(0)}']/description`;
+  const end = performance.now() + 1000 * seconds;
+  const times: number[] = [];
+  while (performance.now() < end) {
+    lab.mtu += 1;
+    const opened = await lab.tenure("set", device, path, `circuit ${String(lab.mtu)}`);
+    const { plan, digest } = JSON.parse(opened) as { readonly plan: string; readonly digest: string };
+    const start = performance.now();
+    await lab.tenure("plan", "approve", plan, "--digest", digest);
+    times.push((performance.now() - start) / 1000);
+  }
+  return times;
 }
 
 /** The first check after a start parses every reply, so it is not measured. */

@@ -33,10 +33,10 @@ export async function routerStory(folder: string, tracked: Tracker): Promise<rea
       ],
     },
     {
-      title: "A health check undoes a change that breaks BGP",
+      title: "A change that breaks BGP is undone",
       steps: [
         explain("The session of r2 gets TTL security, which r3 lacks."),
-        plan("load r2 examples/routers/ttl-security.cfg --checks examples/routers/bgp-check.yaml"),
+        plan("load r2 examples/routers/ttl-security.cfg"),
         approve({ state: "aborted", devices: { r2: "compensated" }, revision: undefined }),
         ping(r1),
       ],

@@ -21,10 +21,12 @@ const CHANGES = await edgeChanges(testSeed(), runCount(4, 60));
 const TIMING = "--check-delay 4s --settle 6s --check-hold 4s";
 const CHECK = { check: "state", delay: "2s", settle: "6s" };
 const DRAIN = [{ name: "drain", load: { text: "router bgp 64500\n bgp graceful-shutdown\n" } }, { wait: "2s" }];
+/** A procedure on both edges makes six checked changes and four more checks. */
+const PATIENT = { limitMs: 400_000 };
 
 const without = (facts, others) => facts.filter((fact) => !others.includes(fact));
 
-describe.skipIf(lacksRouters)("checked changes on two FRR edges", { timeout: 300_000 }, () => {
+describe.skipIf(lacksRouters)("checked changes on two FRR edges", { timeout: 2 * PATIENT.limitMs }, () => {
   const started = [];
   const verdicts = [];
   let site, lab, network;
@@ -39,7 +41,7 @@ describe.skipIf(lacksRouters)("checked changes on two FRR edges", { timeout: 300
   afterAll(() => Promise.all([site, ...started].map((each) => each?.stop())));
   beforeEach(() => network.recovered());
 
-  const applied = async (line, text) => site.apply(await lab.plan(line, text));
+  const applied = async (line, text) => site.apply(await lab.plan(line, text), PATIENT);
   const witnesses = (edge) => ROUTERS.flatMap((name) => (name === edge ? [] : ["--witness", name])).join(" ");
 
   test.for(CHANGES)(
@@ -102,7 +104,7 @@ describe.skipIf(lacksRouters)("checked changes on two FRR edges", { timeout: 300
 
   test("the revert of a procedure withdraws the prefix that it has added, and undrains", async () => {
     const text = `ip prefix-list OURS seq 3 permit ${PRIVATE}\nrouter bgp 64500\n ${UNICAST}\n  network ${PRIVATE}\n`;
-    const { plan, state } = await site.apply(await lab.create({ each: ["e1", "e2"], steps: drained(text) }));
+    const { plan, state } = await site.apply(await lab.create({ each: ["e1", "e2"], steps: drained(text) }), PATIENT);
     expect(state).toBe("applied");
     const reverted = await applied(`plan revert ${plan}`);
     expect([reverted.state, reverted.reason]).toEqual(["applied", undefined]);

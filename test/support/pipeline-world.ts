@@ -88,7 +88,7 @@ export interface World {
   /** The plan once it is in one of these states; default: any final one. */
   waitForPlan(plan: string, options?: WaitOptions): Promise<PlanDetail>;
   /** Approves and waits for the end. */
-  apply(plan: Pick<PlanSummary, "plan" | "digest">): Promise<PlanDetail>;
+  apply(plan: Pick<PlanSummary, "plan" | "digest">, options?: WaitOptions): Promise<PlanDetail>;
   drift(names?: readonly string[]): Promise<readonly DriftOutcome[]>;
   run<T>(started: StartedRun): Promise<T>;
   status(): Promise<StatusView>;
@@ -98,6 +98,7 @@ export interface World {
 
 export interface WaitOptions {
   readonly states?: ReadonlySet<PlanState>;
+  readonly limitMs?: number;
 }
 
 /** Who may log in to the devices. */
@@ -173,15 +174,17 @@ async function assemble(
   const startPut: World["startPut"] = (text, more = {}) =>
     api.post("/services", { mode: "plan", files: [{ name: "services.yaml", text }], ...more });
   const approve: World["approve"] = ({ plan, digest }) => api.post(`/plans/${plan}/approve`, { digest });
-  const waitForPlan: World["waitForPlan"] = (plan, { states = FINAL_PLAN_STATES } = {}) =>
-    eventually(`plan ${plan} in state ${[...states].join("|")}`, async () => {
+  const waitForPlan: World["waitForPlan"] = (plan, { states = FINAL_PLAN_STATES, limitMs } = {}) => {
+    const inState = async (): Promise<PlanDetail | undefined> => {
       if (states === FINAL_PLAN_STATES) await idle();
       const detail = await api.get<PlanDetail>(`/plans/${plan}`);
       if (states.has(detail.state)) return detail;
       // Returns when the state changes. Polling a plan costs more than applying it.
       await api.get(`/plans/${plan}/progress`, { after: detail.state, wait: 5 });
       return undefined;
-    });
+    };
+    return eventually(`plan ${plan} in state ${[...states].join("|")}`, inState, { limitMs });
+  };
 
   return {
     folder,
@@ -224,9 +227,9 @@ async function assemble(
     removeService: async (name, more = {}) =>
       planOf(await api.post<StartedSubmission>(`/services/${name}/removal`, { mode: "plan", ...more })),
     createPlan: async (request) => planOf(await api.post<StartedSubmission>("/plans", request)),
-    apply: async (plan) => {
+    apply: async (plan, options) => {
       await approve(plan);
-      return waitForPlan(plan.plan);
+      return waitForPlan(plan.plan, options);
     },
     drift: async (names) =>
       (
