@@ -210,7 +210,8 @@ const maintenance: Kinds = {
       Object.keys(LOOPBACK).map((name) => [name, ospf("auto-cost reference-bandwidth 400000")]),
     ),
   }),
-  "summarize the links of an area": () => ({ lines: onCores(ospf("area 1 range 10.1.0.0/24")) }),
+  // FRR 8.4 never advertises a range that starts at the address of one of its parts, such as 10.1.0.0/24.
+  "summarize the links of an area": () => ({ lines: onCores(ospf("area 1 range 10.0.0.0/15")) }),
   "always originate the default route": () => ({ lines: { edge: ospf("default-information originate always") } }),
   "tune the SPF timers": (choose) => ({
     lines: { [choose("core1", "access")]: ospf("timers throttle spf 50 100 2000") },
