@@ -30,6 +30,11 @@ export interface ReachInputs {
   readonly filters: readonly FilterChange[];
   /** The check sees a lost route to a peer's address at once, and need not wait for that session to time out. */
   readonly listsRoutes: boolean;
+  /**
+   * The settings that a neighbor gains or loses, with those of its peer group. Only where `routing` has every session whose
+   * filters are bound differently.
+   */
+  readonly differingSettings?: ((neighbor: string) => readonly string[]) | undefined;
 }
 
 interface Harm {
@@ -56,8 +61,10 @@ const OUTBOUND = / out$|(?:^| )(?:export(?:-policy)?|default-originate|next-hop-
 const INBOUND_FILTER = / (?:route-map|prefix-list|filter-list) \S+ in$/u;
 /** At worst these end the session, which is a loss of its own. */
 const ACCEPTS_ALL = anyOf(
-  "soft-reconfiguration|weight|graceful-shutdown|password|timers|bfd|maximum-prefix|ebgp-multihop|ttl-security|shutdown",
+  "soft-reconfiguration|weight|graceful-shutdown|password|timers|bfd|maximum-prefix|ebgp-multihop|ttl-security|shutdown|remote-as|update-source",
 );
+const MEMBERSHIP = / neighbor \S+ peer.group(?: \S+)?$/u;
+const STUB_AREA = /ospf.* area .*\b(?:stub|nssa)\b/u;
 const ROUTE_CHOICE = anyOf(
   "network|redistribute|aggregate-address|graceful-shutdown|maximum-paths|local-preference|max-metric|default-information|(?:set-)?overload(?:-bit)?|cost|metric|auto-cost|throttle|filter-list|distribute-list|distance|spf-interval|lsp-gen-interval|log-adjacency-changes",
 );
@@ -77,11 +84,13 @@ export function changeReach(inputs: ReachInputs): Reach {
     severs: distinct(takesDown.interfaces.flatMap((port) => peersOn(facts, port))),
     ...listedGains(settings, routing),
     ...removedServices(settings),
+    ...(settings.some(({ words, isDeleted }) => !isDeleted && STUB_AREA.test(words)) && { stubsArea: true }),
     ...(harms.some(({ isLocal }) => isLocal !== true) && { movesRoutes: true }),
   };
 }
 
-function harmOf({ words, port }: Setting, { facts, filters, listsRoutes }: ReachInputs): Harm {
+function harmOf({ words, port }: Setting, inputs: ReachInputs): Harm {
+  const { facts, filters, listsRoutes } = inputs;
   // `routing` then says which routes it rejects.
   const isCompared = filters.some(({ name }) => words.split(" ").includes(name));
   const remote = (): readonly string[] => (listsRoutes ? [] : remotePeers(facts));
@@ -100,18 +109,21 @@ function harmOf({ words, port }: Setting, { facts, filters, listsRoutes }: Reach
   // `network` puts a port into an area.
   if (igp !== undefined && !/^router bgp /u.test(words))
     return { cuts: [...(ROUTE_CHOICE.test(words) && !words.includes(" network ") ? [] : [igp]), ...remote()] };
-  return BGP.test(words) ? bgpHarm(words, facts, isCompared) : { cuts: [EVERYTHING] };
+  return BGP.test(words) ? bgpHarm(words, inputs, isCompared) : { cuts: [EVERYTHING] };
 }
 
-function bgpHarm(words: string, { peers }: LinkFacts, isCompared: boolean): Harm {
+function bgpHarm(words: string, { facts: { peers }, differingSettings }: ReachInputs, isCompared: boolean): Harm {
   const named = / (?:neighbor|(?:peer-)?group) (\S+)(?:.* neighbor (\S+))?/u.exec(words);
   if (named === null) return ROUTE_CHOICE.test(words) ? {} : { cuts: ["bgp"], filters: ["bgp"] };
   const name = ipv6Address(named[2] ?? named[1] ?? "");
   const isAddress = /^[\d.]+$|:/u.test(name);
   // Any other name is that of a group or a port.
   const sessions = isAddress ? [name, ...peers.filter(({ address }) => address === name).map(sessionOf)] : ["bgp"];
-  const isPredicted = INBOUND_FILTER.test(words) && isCompared;
-  const mayReject = !isPredicted && !OUTBOUND.test(words) && !ACCEPTS_ALL.test(words);
+  const isPredicted = (text: string): boolean =>
+    INBOUND_FILTER.test(text) && (isCompared || differingSettings !== undefined);
+  const isOpen = (text: string): boolean => !isPredicted(text) && !OUTBOUND.test(text) && !ACCEPTS_ALL.test(text);
+  const brought = MEMBERSHIP.test(words) ? differingSettings?.(named[1] ?? "") : undefined;
+  const mayReject = (brought ?? [words]).some(isOpen);
   return { cuts: PEER_POLICY.test(words) ? [] : sessions, filters: mayReject ? sessions : [] };
 }
 

@@ -1,14 +1,19 @@
 /** What a change's configuration takes away. The live tables then show what depends on it. */
 import { prefixContains } from "../../model/values/address-bits.ts";
 import { canonicalPrefix } from "../../model/values/canonical-address.ts";
+import type { Reach } from "../../plan/documents/health-check.ts";
 import type { PrefixLimit, Removals } from "../../plan/state/predict-losses.ts";
 import { sessionKey } from "../../plan/state/totals.ts";
+import { blocksOf } from "../links/config-lines.ts";
+import { type LinkFacts, runsIgp } from "../links/facts.ts";
 import { readFacts } from "../links/read-facts.ts";
 import type { Setting } from "./changed-settings.ts";
 import type { PlannedChange } from "./plan-checks.ts";
 
 /** On EOS, a limit of 0 is none. */
 const LIMIT = /(?<!no )neighbor (?<peer>\S+) maximum-(?:prefix|routes) (?<most>[1-9]\d*)(?!.*warning-only)/u;
+const SHARED_GATEWAY = /^(?:vrrp|standby|glbp|hsrp|ip(?:v6)? (?:virtual-router|address virtual)) /u;
+const UNFILTERED_SOURCE = /^redistribute (static|bgp|isis|rip|eigrp)\b(?!.* route-map )/u;
 
 export function prefixLimits(settings: readonly Setting[]): readonly PrefixLimit[] {
   return settings.flatMap(({ words, written }) => {
@@ -39,4 +44,42 @@ export function narrowedSubnets(change: PlannedChange, touched: readonly string[
 export function keptSubnets({ after, profile }: PlannedChange): ReadonlySet<string> {
   const enabled = readFacts(after, profile).ports.filter((port) => port.enabled);
   return new Set(enabled.flatMap(({ addresses }) => addresses.map(canonicalPrefix)));
+}
+
+/** A port with a routing protocol, a BGP peer or a shared gateway address may join the subnet of another router. */
+export function newSubnets(change: PlannedChange, touched: readonly string[]): Removals["subnets"] {
+  if (touched.length === 0) return [];
+  const { ports, peers, hidesVrfs } = readFacts(change.after, change.profile);
+  const had = keptSubnets({ ...change, after: change.before });
+  const hasPeer = (prefix: string, own: string): boolean =>
+    peers.some(
+      ({ address, port }) =>
+        port === undefined &&
+        /[.:]/u.test(address) &&
+        !own.startsWith(`${address}/`) &&
+        prefixContains(prefix, address),
+    );
+  const hostPorts = ports.filter((port) => port.enabled && touched.includes(port.name) && !runsIgp(port));
+  const added = hostPorts.flatMap((port) =>
+    port.addresses.flatMap((address) => {
+      const prefix = canonicalPrefix(address);
+      if (had.has(prefix) || hasPeer(prefix, address)) return [];
+      return { port: port.name, prefix, vrf: port.vrf, hidesVrf: hidesVrfs };
+    }),
+  );
+  const shared = added.length === 0 ? [] : blocksOf(change.after).filter((block) => block.has(SHARED_GATEWAY));
+  return added.filter(({ port }) => !shared.some(({ header }) => header === `interface ${port}`));
+}
+
+/** Only for a router with one OSPF process, outside any VRF. */
+export function stubbedSources(
+  { before, after, profile }: PlannedChange,
+  { stubsArea }: Partial<Reach>,
+): Removals["stubbed"] {
+  if (stubsArea !== true) return [];
+  const hasOtherArea = ({ ports }: LinkFacts): boolean => ports.some(({ ospf }) => ospf && ospf.areaType !== "stub");
+  if (!hasOtherArea(readFacts(before, profile)) || hasOtherArea(readFacts(after, profile))) return [];
+  const [process, ...others] = blocksOf(after).filter(({ header }) => /^router ospf(?: |$)/u.test(header));
+  if (process === undefined || others.length > 0 || process.header.includes(" vrf ")) return [];
+  return process.values(UNFILTERED_SOURCE);
 }

@@ -1,4 +1,5 @@
 /** The interfaces, routing processes and key chains of a CLI device as text, which IOS, EOS and FRR word almost alike. */
+import { dialectOf } from "../../codec/cli/dialect.ts";
 import type { Pattern } from "../../codec/cli/pattern.ts";
 import { statementsIn, valueIn } from "../../codec/cli/statements.ts";
 import type { DataTree } from "../../model/tree.ts";
@@ -57,7 +58,13 @@ export class ConfigBlock {
   }
 }
 
-export function configBlocks(root: Pattern, { roots }: DataTree): readonly ConfigBlock[] {
+/** None for a device that is not configured by lines. */
+export function blocksOf(tree: DataTree): readonly ConfigBlock[] {
+  const dialect = dialectOf(tree.schema);
+  return dialect === undefined ? [] : configBlocks(dialect.root, tree);
+}
+
+function configBlocks(root: Pattern, { roots }: DataTree): readonly ConfigBlock[] {
   return statementsIn(root, roots).flatMap((statement) => {
     const block = { ...statement, above: [] };
     if (statement.pattern.children.size === 0) return [];

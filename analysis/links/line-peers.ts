@@ -27,6 +27,21 @@ export function linePeers(blocks: readonly ConfigBlock[], ports: readonly PortFa
   });
 }
 
+/** The lines of a neighbor or group, with those of its group and their blocks. Without descriptions and the membership. */
+export function neighborSettings(blocks: readonly ConfigBlock[], neighbor: string): ReadonlySet<string> {
+  const lines = blocks
+    .filter(({ header }) => header.startsWith("router bgp "))
+    .map(neighborLines)
+    .flatMap((neighbors) =>
+      [...neighbors].flatMap(([key, own]) => {
+        const [name, vrf = ""] = key.split(" ");
+        return name === neighbor ? withGroup(own, vrf, neighbors) : [];
+      }),
+    );
+  const settings = lines.filter(({ text }) => !/^(?:peer.group|description)\b/u.test(text));
+  return new Set(settings.map(({ within, text }) => [...within, `neighbor ${neighbor} ${text}`].join(" > ")));
+}
+
 function neighborLines(router: ConfigBlock): NeighborLines {
   const byNeighbor = new Map<string, ConfigLine[]>();
   for (const line of router.lines) {

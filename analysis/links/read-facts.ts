@@ -1,12 +1,11 @@
 /** Reads a device's facts: through the kinds of its family, and from its lines where a CLI family has no such kind. */
-import { dialectOf } from "../../codec/cli/dialect.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import type { DataTree } from "../../model/tree.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { GENERIC_FAMILY } from "../../resources/families.ts";
 import type { ModelFamily } from "../../resources/family.ts";
 import { familyFor } from "../../services/resources/device-family.ts";
-import { configBlocks } from "./config-lines.ts";
+import { blocksOf } from "./config-lines.ts";
 import { type LinkFacts, type PeerFacts, type PortFacts, isRoutable, isRouted } from "./facts.ts";
 import { KindFacts } from "./kind-facts.ts";
 import { lineIsis } from "./line-isis.ts";
@@ -24,8 +23,7 @@ export function readFacts(tree: DataTree, profile: DeviceProfile | undefined): L
 }
 
 function factsOf(tree: DataTree, family: ModelFamily): LinkFacts {
-  const dialect = dialectOf(tree.schema);
-  const lines = { name: family.name, blocks: dialect === undefined ? [] : configBlocks(dialect.root, tree) };
+  const lines = { name: family.name, blocks: blocksOf(tree) };
   const kinds = new KindFacts(family, tree);
   const bare: readonly PortFacts[] = family.kinds.Interface ? kinds.ports() : linePorts(lines);
   const ospfOf = family.kinds.OSPF ? kinds.ospf() : lineOspf(lines, bare);

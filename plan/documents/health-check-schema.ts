@@ -74,6 +74,10 @@ export const reach = z.strictObject({
   opens: optional(texts, "The sessions whose outbound policy it opens for ranges that the review lists."),
   removesVrfs: optional(texts, "The VRFs that it removes, with their routes."),
   movesOverlay: optional(marker, "It removes a member of a VPN or EVPN, so the counts of those routes may fall."),
+  stubsArea: optional(
+    marker,
+    "It makes an OSPF area a stub or an NSSA, in which a default route replaces other routes.",
+  ),
   movesRoutes: optional(marker, "Routes may change, so the tables need time to settle."),
 });
 

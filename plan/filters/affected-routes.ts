@@ -33,8 +33,10 @@ export interface RouteLoss {
   readonly isRejected?: true;
   /** The plan deletes their static route or address. `interfaces`: the port keeps a part of that subnet. */
   readonly isDeleted?: true;
-  /** `routes`: a new static route takes the prefix over this port, where no route for it leads today. */
+  /** `routes`: a new static route or address takes the prefix over this port, where no route for it leads today. */
   readonly newPort?: string;
+  /** `routes`: the cause, unless it is a static route. */
+  readonly by?: "address" | "stub area";
   /** Of a lost session: a relative clause. */
   readonly cause?: string;
   readonly peerAs?: number;

@@ -52,35 +52,54 @@ const MOST_WARNINGS = 20;
 const MOST_STATED = 10;
 
 export function planLosses(devices: readonly DeviceRoutes[]): readonly UnstatedLoss[] {
-  return devices.flatMap(ownCheckFailures).flatMap(certainLoss);
+  return withoutMoved(devices).flatMap(ownCheckFailures).flatMap(certainLoss);
 }
 
 export function procedureLosses(rounds: readonly RoundRoutes[]): readonly UnstatedLoss[] {
   return rounds.flatMap(roundCheckFailures).flatMap(certainLoss);
 }
 
+/** A subnet that one device gets and another deletes is moving. */
+function withoutMoved(devices: readonly DeviceRoutes[]): readonly DeviceRoutes[] {
+  const deleted = new PrefixNames(devices.flatMap(({ deletedPrefixes = [] }) => deletedPrefixes));
+  const isMoved = ({ by, row, prefixes }: RouteLoss): boolean =>
+    by === "address" && prefixes.every((prefix) => deleted.has(prefix, keyParts(row.key).vrf));
+  return devices.map((device) => {
+    const losses = device.routes.losses.filter((loss) => !isMoved(loss));
+    return { ...device, routes: { ...device.routes, losses } };
+  });
+}
+
 function certainLoss({ name, losses }: Failure): readonly UnstatedLoss[] {
   const certain = losses.filter(({ isCertain }) => isCertain);
-  return groupBy(certain, ({ table, isDeleted, cause, newPort }) => [table, isDeleted, cause, newPort].join()).map(
-    (same) => {
-      const [{ table, isDeleted, newPort, cause = "whose prefixes may have no other path" }] = same;
-      const prefixes = namesText([...new Set(same.flatMap((loss) => loss.prefixes))]);
-      const rows = namesText([...new Set(same.map(({ row }) => row.of ?? row.key))]);
-      const problems = {
-        "bgp-sent": `${name} would stop advertising ${prefixes} to ${rows}`,
-        "bgp-received": `${name} would lose ${prefixes} from ${rows}, its only source`,
-        bgp: `${name} would lose the BGP session with ${rows}, ${cause}`,
-        interfaces: isDeleted
-          ? `${name} would keep only a part of ${prefixes} on ${rows}`
-          : `${name} would lose ${rows}, its only route to ${prefixes}`,
-        routes: isDeleted
-          ? `${name} would lose its only route to ${prefixes}`
-          : `${name} would discard traffic to ${prefixes}, which is a part of its route to ${rows}`,
-      };
-      const redirect = `${name} would lose its path to ${prefixes}: a static route leads over ${newPort} instead, and no check can test that`;
-      return { problem: newPort === undefined ? problems[table] : redirect, statements: statementsFor(same) };
-    },
-  );
+  const kindOf = ({ table, isDeleted, cause, newPort, by }: RouteLoss): string =>
+    [table, isDeleted, cause, newPort, by].join();
+  return groupBy(certain, kindOf).map((same) => {
+    const [{ table, isDeleted, cause = "whose prefixes may have no other path" }] = same;
+    const prefixes = namesText([...new Set(same.flatMap((loss) => loss.prefixes))]);
+    const rows = namesText([...new Set(same.map(({ row }) => row.of ?? row.key))]);
+    const problems = {
+      "bgp-sent": `stop advertising ${prefixes} to ${rows}`,
+      "bgp-received": `lose ${prefixes} from ${rows}, its only source`,
+      bgp: `lose the BGP session with ${rows}, ${cause}`,
+      interfaces: isDeleted
+        ? `keep only a part of ${prefixes} on ${rows}`
+        : `lose ${rows}, its only route to ${prefixes}`,
+      routes: routeProblem(same[0], prefixes, rows),
+    };
+    return { problem: `${name} would ${problems[table]}`, statements: statementsFor(same) };
+  });
+}
+
+function routeProblem({ by, newPort, isDeleted }: RouteLoss, prefixes: string, rows: string): string {
+  if (by === "stub area") return `stop advertising ${prefixes} in OSPF: a stub area carries no redistributed routes`;
+  if (by === "address")
+    return `lose its path to ${prefixes}: that subnet is in use elsewhere, and ${newPort} would get it too`;
+  if (newPort !== undefined)
+    return `lose its path to ${prefixes}: a static route leads over ${newPort} instead, and no check can test that`;
+  return isDeleted
+    ? `lose its only route to ${prefixes}`
+    : `discard traffic to ${prefixes}, which is a part of its route to ${rows}`;
 }
 
 function statementsFor(losses: readonly RouteLoss[]): readonly string[] {
@@ -93,7 +112,7 @@ function statementsFor(losses: readonly RouteLoss[]): readonly string[] {
 }
 
 export function planRouteWarnings(devices: readonly DeviceRoutes[]): readonly string[] {
-  return warningLines(devices.flatMap(noteWarnings), devices.flatMap(ownCheckWarnings));
+  return warningLines(devices.flatMap(noteWarnings), withoutMoved(devices).flatMap(ownCheckWarnings));
 }
 
 /** A drain affects routes on purpose, so only its checks matter. */
@@ -101,7 +120,7 @@ export function procedureRouteWarnings(rounds: readonly RoundRoutes[]): readonly
   const notes = rounds.flatMap(({ steps, changes }) =>
     [...steps.entries()].flatMap(([index, step]) => {
       const devices = isTemporary(steps, index) ? [] : (changes.get(index) ?? []);
-      const own = [...devices.flatMap(noteWarnings), ...devices.flatMap(ownCheckWarnings)];
+      const own = [...devices.flatMap(noteWarnings), ...withoutMoved(devices).flatMap(ownCheckWarnings)];
       return own.map(({ name, text }) => ({ name, text: `in ${stepText(index, step)}, ${text}` }));
     }),
   );
@@ -135,7 +154,7 @@ function stepCheckFailures({ steps, changes }: RoundRoutes, check: number, step:
     .filter(([index]) => isComparedBy(steps, index, check))
     .flatMap(([, devices]) => devices);
   const stated = inEffect.flatMap(({ expectLoss = [] }) => expectLoss);
-  return groupBy(inEffect, ({ name }) => name).flatMap((own) => {
+  return groupBy(withoutMoved(inEffect), ({ name }) => name).flatMap((own) => {
     const [{ name }] = own;
     // Each step is compared with today's routes, so a later one may restore what an earlier one loses.
     const losses = own.flatMap((device) =>

@@ -11,7 +11,7 @@ import { canonicalPrefix } from "../../model/values/canonical-address.ts";
 import { isDefaultRoute } from "./predict-leaks.ts";
 import type { StateChange } from "./state-change.ts";
 import { type Comparing, type Subject, fallenTotal, isAsOriginally } from "./compare-totals.ts";
-import type { Prefixes } from "./state-read.ts";
+import type { Prefixes, StateRead } from "./state-read.ts";
 import { MOST_LISTED, type PrefixGroup, type StateRow, type TableName } from "./tables.ts";
 import { type Total, inVrf, isLocalSource, isSameScope, keyParts, sumOf } from "./totals.ts";
 import { withdrawnCount } from "./unrelated-losses.ts";
@@ -94,14 +94,32 @@ function withdrawnUnlisted(comparing: Comparing, subject: Subject): number {
 }
 
 /** Whether a new route covers the prefix. A default route, or one that was there before, may lead elsewhere. */
-function summarized({ before, after }: Comparing, { key }: Subject): (prefix: string) => boolean {
+function summarized(comparing: Comparing, { key }: Subject): (prefix: string) => boolean {
+  const { before, after, blame } = comparing;
   const now = [...(after.prefixes("routes", key)?.paths.keys() ?? [])];
   const added = new Set(now.filter((prefix) => !isDefaultRoute(prefix) && before.has("routes", key, prefix) === false));
   const lengths = [...new Set(added.values().map((prefix) => Number(prefix.split("/")[1])))];
   return (prefix) => {
+    if (blame?.reach.stubsArea && isBehindDefault(comparing, key, prefix)) return true;
     const [address, own] = prefix.split("/");
     return lengths.some((length) => length < Number(own) && added.has(canonicalPrefix(`${address}/${length}`)));
   };
+}
+
+/**
+ * Inside a new stub area or NSSA: whether OSPF's default route is new, or leads where its lost route did. Neither holds on
+ * the border router if the prefix was from inside the area, so that loss still counts.
+ */
+function isBehindDefault({ before, after }: Comparing, key: string, prefix: string): boolean {
+  const pathsIn = (read: StateRead, each: string): readonly PrefixGroup[] =>
+    read.prefixes("routes", key)?.paths.get(each) ?? [];
+  const anywhere = prefix.includes(":") ? "::/0" : "0.0.0.0/0";
+  const isOspf = ({ protocol = "" }: PrefixGroup): boolean => protocol.startsWith("ospf");
+  const lost = pathsIn(before, prefix);
+  const defaults = pathsIn(after, anywhere).filter(isOspf);
+  if (defaults.length === 0 || !lost.every(isOspf)) return false;
+  const isNew = !pathsIn(before, anywhere).some(isOspf);
+  return isNew || defaults.some(({ port }) => lost.some((path) => path.port === port));
 }
 
 /** A revert that deletes a static route must keep the prefix if it had another route before the change. */

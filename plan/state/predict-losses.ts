@@ -5,9 +5,10 @@ import { isPartOf } from "./expected-state.ts";
 import { isDefaultRoute } from "./predict-leaks.ts";
 import { readPrefixName } from "./prefix-names.ts";
 import type { RouteScope } from "./prefix-source.ts";
+import { isVirtualPort } from "./reach.ts";
 import type { StateRead } from "./state-read.ts";
 import type { PrefixGroup, StateRow } from "./tables.ts";
-import { inVrf, isLocalSource, keyParts, sumOf } from "./totals.ts";
+import { inVrf, isLocalSource, isOverlay, keyParts, sumOf } from "./totals.ts";
 
 export interface Removals {
   /** The BGP sessions that the change removes or shuts down. */
@@ -26,6 +27,17 @@ export interface Removals {
   readonly discards: readonly string[];
   /** The other new static routes. */
   readonly forwards: readonly WrittenRoute[];
+  readonly subnets: readonly NewSubnet[];
+  /** The sources of routes, such as `static`, that OSPF still redistributes although it has only stub areas left. */
+  readonly stubbed: readonly string[];
+}
+
+/** Of a port that shows no sign of sharing it with another router. */
+export interface NewSubnet extends Pick<RouteScope, "vrf"> {
+  readonly port: string;
+  readonly prefix: string;
+  /** The configuration does not show the port's VRF. */
+  readonly hidesVrf?: boolean | undefined;
 }
 
 export interface WrittenRoute {
@@ -78,6 +90,8 @@ export function predictLosses(
     ...removals.narrowed.flatMap((subnet) => narrowedSubnet(read, subnet)),
     ...removals.discards.flatMap((each) => blackHole(read, each)),
     ...removals.forwards.flatMap((route) => redirected(read, route)),
+    ...removals.subnets.flatMap((subnet) => takenSubnet(read, subnet)),
+    ...removals.stubbed.flatMap((source) => stubbedRoutes(read, source)),
   ];
 }
 
@@ -223,6 +237,56 @@ function redirected(read: StateRead, { name, port, gateway, distance }: WrittenR
   if (!newPort || paths.some(mayKeepPath)) return [];
   const row = { key: inVrf(prefix, scope.vrf), value: "present" };
   return [{ table: "routes", row, prefixes: [prefix], isCertain: true, newPort }];
+}
+
+/**
+ * A connected subnet wins over a learned route, and every table keeps the prefix. A single address may be anycast, and a
+ * link's subnet that of its far end, so these count only if a BGP peer is in them. In an EVPN, many switches have one subnet.
+ */
+function takenSubnet(read: StateRead, subnet: NewSubnet): readonly RouteLoss[] {
+  const { port, prefix } = subnet;
+  if (isVirtualPort(port) && !/^lo/iu.test(port) && read.rows("bgp-received").some(isOfOverlay)) return [];
+  return scopesOf(read, subnet).flatMap((scope): readonly RouteLoss[] => {
+    const paths = read.routes(scope)?.paths.get(prefix) ?? [];
+    const isElsewhere = ({ protocol = "", port: used = "" }: PrefixGroup): boolean =>
+      !isLocalSource(protocol) && !isPartOf(used, port);
+    if (paths.length === 0 || !paths.every(isElsewhere)) return [];
+    const hasPeer = read.rows("bgp").some(({ key }) => {
+      const { name, vrf } = keyParts(key);
+      return vrf === scope.vrf && read.isUp("bgp", key) && /[.:]/u.test(name) && prefixContains(prefix, name);
+    });
+    if (LINK_OR_ADDRESS.test(prefix) && !hasPeer) return [];
+    const row = { key: inVrf(prefix, scope.vrf), value: "present" };
+    return [{ table: "routes", row, prefixes: [prefix], isCertain: true, newPort: port, by: "address" }];
+  });
+}
+
+function isOfOverlay({ key }: StateRow): boolean {
+  return isOverlay(keyParts(key));
+}
+
+/** Where the configuration hides the VRF, the port's present subnets show it. A device with VRFs may leave it unknown. */
+function scopesOf(read: StateRead, { port, prefix, vrf, hidesVrf }: NewSubnet): readonly RouteScope[] {
+  const { family } = readPrefixName(prefix);
+  const totals = [...read.totals("routes").values()];
+  if (!hidesVrf || totals.every((total) => total.vrf === undefined)) return [{ vrf, family }];
+  const isOwn = (path: PrefixGroup): boolean => path.protocol === "connected" && path.port === port;
+  const own = totals.find((total) => [...(read.routes(total)?.paths.values() ?? [])].flat().some(isOwn));
+  return own === undefined ? [] : [{ vrf: own.vrf, family }];
+}
+
+/** The check would undo this, but FRR does not advertise the routes again when the area is no longer a stub. */
+function stubbedRoutes(read: StateRead, source: string): readonly RouteLoss[] {
+  const prefixes = [...(read.routes({ vrf: undefined, family: "ipv4" })?.paths ?? [])].flatMap(([prefix, paths]) =>
+    !isDefaultRoute(prefix) && paths.every(({ protocol }) => protocol === source) ? prefix : [],
+  );
+  return prefixes.map((key) => ({
+    table: "routes",
+    row: { key, value: "present" },
+    prefixes: [key],
+    isCertain: true,
+    by: "stub area",
+  }));
 }
 
 function portTo(read: StateRead, scope: RouteScope, address: string): string | undefined {

@@ -15,12 +15,17 @@ export function isVirtualPort(name: string): boolean {
 }
 
 /** The part of the changes' reach that holds on every device. */
-export type SharedReach = Pick<Reach, "announces" | "movesOverlay">;
+export type SharedReach = Pick<Reach, "announces" | "movesOverlay" | "stubsArea">;
 
 export function sharedReach(reaches: readonly (SharedReach | undefined)[]): SharedReach {
   const announces = [...new Set(reaches.flatMap((each) => each?.announces ?? []))].sort();
   const movesOverlay = reaches.some((each) => each?.movesOverlay);
-  return { ...(announces.length > 0 && { announces }), ...(movesOverlay && { movesOverlay }) };
+  const stubsArea = reaches.some((each) => each?.stubsArea);
+  return {
+    ...(announces.length > 0 && { announces }),
+    ...(movesOverlay && { movesOverlay }),
+    ...(stubsArea && { stubsArea }),
+  };
 }
 
 /** The part of a device's reach that also holds when the transaction of its neighbor reads it. */

@@ -12,6 +12,7 @@ import { isPeerAmong, isSamePort } from "./reach.ts";
 import type { StateRead } from "./state-read.ts";
 import type { PrefixGroup, StateRow } from "./tables.ts";
 import { isLocalSource } from "./totals.ts";
+import { isEmptied } from "./unrelated-losses.ts";
 
 export interface WatchedDevice {
   readonly before: StateRead;
@@ -27,6 +28,8 @@ export interface DeviceChange {
   readonly linkPorts: readonly string[];
   /** The addresses of its changed neighbors. */
   readonly changedPeers: readonly string[];
+  /** The sessions that it could reset, as in its reach. */
+  readonly cuts?: readonly string[] | undefined;
   readonly mayReject: (session: string, prefix: string) => boolean;
   /** Its configuration may advertise the prefix without a route, as for an aggregate. */
   readonly mayOriginate: (prefix: string) => boolean;
@@ -84,5 +87,6 @@ function partOfSupplier(
   const isManaged = isPeerAmong(managedPeers, session);
   if (isPeerAmong(change?.changedPeers ?? [], session) || change?.mayReject(session, prefix))
     return isManaged ? "passed on" : "cause";
-  return isManaged || after.row("bgp", session)?.internal ? "none" : "withdrawn";
+  if (isManaged || after.row("bgp", session)?.internal) return "none";
+  return isEmptied(after, change?.cuts ?? [], { key, of: session }) ? "cut off" : "withdrawn";
 }

@@ -83,6 +83,7 @@ export const stateReportSchema: z.ZodType<StateReport> = z
         opens: texts.exactOptional(),
         removesVrfs: texts.exactOptional(),
         movesOverlay: z.literal(true).exactOptional(),
+        stubsArea: z.literal(true).exactOptional(),
         movesRoutes: z.literal(true).exactOptional(),
       })
       .optional()

@@ -84,10 +84,16 @@ function isWithdrawn({ before, after }: TwoReads, reach: Reach, routes: Total, p
   const suppliers = before.received(routes).filter(({ key }) => before.has("bgp-received", key, prefix) !== false);
   const hasWithdrawn = ({ key, of: session = "" }: StateRow): boolean => {
     if (!after.isUp("bgp", session) || after.has("bgp-received", key, prefix) !== false) return false;
-    const row = { key: session };
-    // A session that was reset is back before its prefixes are.
-    const isEmptied = isReached(reach.cuts, "bgp", row) && after.row("bgp-received", key)?.value === 0;
-    return !isEmptied && !isReached(reach.filters, "bgp", row);
+    return !isEmptied(after, reach.cuts, { key, of: session }) && !isReached(reach.filters, "bgp", { key: session });
   };
   return suppliers.length === 0 ? !before.mayImport() : suppliers.every(hasWithdrawn);
+}
+
+/** A session that was reset is back before its prefixes are. The row is that of its received prefixes. */
+export function isEmptied(
+  after: StateRead,
+  cuts: readonly string[],
+  { key, of = "" }: Omit<StateRow, "value">,
+): boolean {
+  return isReached(cuts, "bgp", { key: of }) && after.row("bgp-received", key)?.value === 0;
 }

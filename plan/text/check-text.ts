@@ -32,8 +32,12 @@ export function lossNotes(section: PlanSection): readonly string[] {
   if (state?.reach === undefined) return [];
   const listed = listedLosses(section);
   const prefixes = state.isDefault ? deletedPrefixes.map((each) => each.replace(/@default$/u, "")) : [];
-  const { removesVrfs = [], movesOverlay } = state.reach;
-  const services = [...removesVrfs.map((name) => `VRF ${name}`), ...(movesOverlay ? ["VPN and EVPN routes"] : [])];
+  const { removesVrfs = [], movesOverlay, stubsArea } = state.reach;
+  const services = [
+    ...removesVrfs.map((name) => `VRF ${name}`),
+    ...(movesOverlay ? ["VPN and EVPN routes"] : []),
+    ...(stubsArea ? ["OSPF routes that the area's default route replaces"] : []),
+  ];
   const names = [...subjectNames(listed), ...services, ...prefixes];
   return names.length === 0 ? [] : [`Expected loss: ${names.join(", ")}.`];
 }

@@ -31,6 +31,11 @@ export function filterChanges(
   return change !== undefined && touchesFilters(change) ? kindChanges(change) : { filters: [], routing: [] };
 }
 
+/** Whether `routing` has every session whose filters differ, also through a peer group. */
+export function comparesBindings(profile: DeviceProfile | undefined, { schema }: DataTree): boolean {
+  return dialectOf(schema) !== undefined && PLATFORMS[familyFor(schema, profile)?.name ?? ""] !== undefined;
+}
+
 function touchesFilters(change: ConfigChange): boolean {
   const isRead = [...FILTER_KINDS, "BGPPeer" as const].some((kind) => change.touched(kind).differences.length > 0);
   return isRead || FILTER_KINDS.some((kind) => changesUses(change, kind));

@@ -5,7 +5,13 @@ import { type Setting, changedSettings } from "../../../analysis/health/changed-
 import { writtenRoutes } from "../../../analysis/health/deleted-prefixes.ts";
 import { subjectsDown } from "../../../analysis/health/expected-state.ts";
 import type { PlannedChange } from "../../../analysis/health/plan-checks.ts";
-import { keptSubnets, narrowedSubnets, prefixLimits } from "../../../analysis/health/removals.ts";
+import {
+  keptSubnets,
+  narrowedSubnets,
+  newSubnets,
+  prefixLimits,
+  stubbedSources,
+} from "../../../analysis/health/removals.ts";
 import { readFacts } from "../../../analysis/links/read-facts.ts";
 import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import type { AffectedRoutes, RouteLoss } from "../../../plan/filters/affected-routes.ts";
@@ -20,7 +26,16 @@ import { readTables } from "./read-tables.ts";
 
 type Harm = Required<Omit<AffectedRoutes, "format">>;
 
-const NO_REMOVALS = { sessions: [], severed: [], ports: [], deleted: [], limits: [], narrowed: [] };
+const NO_REMOVALS = {
+  sessions: [],
+  severed: [],
+  ports: [],
+  deleted: [],
+  limits: [],
+  narrowed: [],
+  subnets: [],
+  stubbed: [],
+};
 const NO_HARM: Harm = { losses: [], leaks: [], aggregates: [], notes: [] };
 
 /** None for a device whose tables are unreadable: the check then decides. `ofPolicy` are the losses by its changed filters. */
@@ -68,6 +83,8 @@ function removalsOf(
     deleted: deletedPrefixes,
     limits: prefixLimits(settings),
     narrowed: narrowedSubnets(change, reach?.ports ?? []),
+    subnets: newSubnets(change, reach?.ports ?? []),
+    stubbed: stubbedSources(change, reach ?? {}),
   };
 }
 

@@ -9,9 +9,11 @@ import { countsOnlyMark, defaultState, planState } from "../../../analysis/healt
 import { type ReachInputs, changeReach } from "../../../analysis/health/change-reach.ts";
 import { changedSettings } from "../../../analysis/health/changed-settings.ts";
 import { subjectsDown } from "../../../analysis/health/expected-state.ts";
+import { differingSettings } from "../../../analysis/health/group-settings.ts";
 import { readFacts } from "../../../analysis/links/read-facts.ts";
 import type { PlanOptions } from "../../../contract/workflows.ts";
 import type { DevicePlan } from "../../../plan/section/plan-device.ts";
+import { comparesBindings } from "../../../services/filters/filter-changes.ts";
 import { touchesOnlyUnusedFilters } from "../../../services/filters/unused-filters.ts";
 import { hasTables } from "./read-tables.ts";
 
@@ -64,6 +66,9 @@ function checkedState(
     routing,
     filters,
     listsRoutes: mark.countsOnly === undefined,
+    differingSettings: comparesBindings(profile, change.before)
+      ? differingSettings(change, changed.settings)
+      : undefined,
   });
   const comparisons = requested.filter(({ check }) => check === "state" || check === "bgp" || check === "interfaces");
   const isFixed = [checkTiming, ...comparisons].some(({ hold }) => hold !== undefined);

@@ -83,7 +83,7 @@ function isReadTwice(report: StateReport): report is ReadTwice {
 
 async function changeOf(
   context: ServerContext,
-  { device, peers = {} }: StateReport,
+  { device, reach, peers = {} }: StateReport,
   { contents, reports, prefixes }: Judgement,
 ): Promise<DeviceChange> {
   const [listed] = entriesFor(contents?.sections ?? [], [device]);
@@ -91,6 +91,7 @@ async function changeOf(
   const isChanged = (id: string | undefined): boolean => reports.some((each) => each.device === id && !each.witness);
   return {
     linkPorts: contents?.neighborhood?.devices[device]?.ports ?? [],
+    cuts: reach?.cuts,
     changedPeers: Object.keys(peers).filter((address) => isChanged(peers[address])),
     ...(await routingFacts(context, listed.section, prefixes)),
   };

@@ -25,6 +25,8 @@ const NO_REMOVALS = {
   rejected: [],
   limits: [],
   narrowed: [],
+  subnets: [],
+  stubbed: [],
   deleted: [],
 };
 
@@ -137,6 +139,11 @@ describe("blame by the reads of all devices", () => {
     const changed = watched({ [ISP]: [A] }, {}, {});
     const otherEdge = watched({ [CUSTOMER]: [A] }, { [CUSTOMER]: [] });
     expect([unrelated(changed), unrelated(changed, [witness, otherEdge])]).toEqual([false, true]);
+  });
+
+  test("a peer that the change could reset has withdrawn a prefix only if its others are back", () => {
+    const reset = (left) => unrelated(watched({ [ISP]: [A, B] }, { [ISP]: left }, { cuts: [ISP] }));
+    expect([reset([B]), reset([])]).toEqual([true, false]);
   });
 
   test("the changed device may lose what its managed neighbor has lost too", () => {
