@@ -29,9 +29,6 @@ export type WithheldFinder = (path: string) => Withheld | undefined;
 const GENERAL_SECRET_NAME =
   /\/(?:key|md5|cak|(?:auth|priv)pass|(?:clear|unencryt)-key|community-or-user|[\w-]*key\/(?:string|hex|key-value|key-\d)|authentication\/(?:word|text|string))$/u;
 
-/** These names are SNMP communities. */
-const COMMUNITY_KEY = /\/(?:snmp\/trap-group|v3\/snmp-community|community-map-list)\/name$/u;
-
 /** A secret leaf that the profile marks is not withheld, because a document refers to it as `existing`. */
 export function withheldFinder(target: DiscoveryTarget, schemaOf: SchemaFinder): WithheldFinder {
   const roots = new Map<string, Withheld>();
@@ -67,13 +64,13 @@ export function mayLeak(item: Item, node: DataSchemaNode | undefined, { isSecret
 }
 
 function isNamedLikeSecret(node: DataSchemaNode): boolean {
-  const pattern = node.kind === "leaf" && node.isKey ? COMMUNITY_KEY : GENERAL_SECRET_NAME;
-  return hasSecretName(node) || pattern.test(node.schemaPath.replaceAll(/[\w.-]+:/gu, ""));
+  const isKey = node.kind === "leaf" && node.isKey;
+  return hasSecretName(node) || (!isKey && GENERAL_SECRET_NAME.test(node.schemaPath.replaceAll(/[\w.-]+:/gu, "")));
 }
 
 /** The same for the names on the way to a value whose schema is unknown. It also matches numbers and enumerations. */
 export function hasSecretNames(names: readonly string[], isKey = false): boolean {
-  return isSecretName(names) || (isKey ? COMMUNITY_KEY : GENERAL_SECRET_NAME).test(`/${names.join("/")}`);
+  return isSecretName(names) || (!isKey && GENERAL_SECRET_NAME.test(`/${names.join("/")}`));
 }
 
 function unmanagedPaths({ schema, readRules, unmanaged = [] }: DiscoveryTarget): readonly string[] {

@@ -87,6 +87,17 @@ test("Junos knows the key in a local certificate and the communities of a proxy,
   expect(secrets).toEqual(["ssh-passphrase", "certificate", "snmp-community", "community"]);
 });
 
+test.each([
+  ["snmp", "trap-group", ["name"]],
+  ["v3", "snmp-community", ["name"]],
+  ["snmp-server", "community-map-list", ["name"]],
+  ["copp", "trap-group", []],
+])("the names in %s/%s are secrets if they are SNMP communities", async (parent, list, secrets) => {
+  const body = `container top { container ${parent} {
+    list ${list} { key name; leaf name { type string; } leaf version { type string; } } } }`;
+  expect(await secretsOf("juniper-junos", "box", body)).toEqual(secrets);
+});
+
 test("every profile knows the key of an OpenConfig HA group", async () => {
   const body = "container top { leaf ha-key { type string; } }";
   expect(await secretsOf("arista-eos", "openconfig-fw-high-availability", body)).toEqual(["ha-key"]);
