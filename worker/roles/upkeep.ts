@@ -4,6 +4,7 @@ import { WorkflowName, workflowId } from "../../contract/workflows.ts";
 import { UPKEEP_TASKS, type UpkeepActivities } from "../../contract/workflows/upkeep.ts";
 import { Schedules, afterPause } from "../../runtime/temporal/schedules.ts";
 import { UpkeepService } from "../../server/operations/upkeep/upkeep-service.ts";
+import { readIdentity } from "../temporal/directory-identity.ts";
 import type { RoleContext } from "./role-context.ts";
 import type { RequestContext } from "../../server/inventory/request-context.ts";
 
@@ -17,6 +18,7 @@ export async function startUpkeep(
     schemaOf,
     settings: context.config.upkeep,
     clock: () => new Date(),
+    temporalId: (await readIdentity(store))?.id,
   });
   const schedules = new Schedules(context.temporal, scope);
   const { isPaused } = store.losses;

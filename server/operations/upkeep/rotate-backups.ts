@@ -4,24 +4,29 @@ import { type BackupManifest, backupPaths, readIfThere } from "../../../graph/ba
 import { realFiles } from "../../../graph/disk/files.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 
-const NAME = /^tenure-\d{8}T\d{6}Z$/u;
-const PARTIAL = /^tenure-\d{8}T\d{6}Z\.partial$/u;
+interface Rotation {
+  readonly directory: string;
+  readonly keep: number;
+  /** Ends the names of this installation's backups. Others may share the directory, and theirs are not touched. */
+  readonly installation: string;
+}
 
 /** Nothing complete is deleted until the new backup is. Returns a line for people. */
 export async function writeRotatedBackup(
   store: Pick<GraphStore, "backup">,
-  { directory, keep }: { readonly directory: string; readonly keep: number },
+  { directory, keep, installation }: Rotation,
   now: Date,
 ): Promise<string> {
-  const names = await realFiles.list(directory);
-  for (const name of names.filter((each) => PARTIAL.test(each))) await realFiles.remove(join(directory, name));
-  const folder = join(directory, `tenure-${now.toISOString().replaceAll(/[-:]|\.\d+/gu, "")}`);
+  const own = new RegExp(`^tenure-\\d{8}T\\d{6}Z-${installation}(?:\\.partial)?$`, "u");
+  const names = (await realFiles.list(directory)).filter((name) => own.test(name));
+  for (const name of names.filter(isPartial)) await realFiles.remove(join(directory, name));
+  const folder = join(directory, `tenure-${now.toISOString().replaceAll(/[-:]|\.\d+/gu, "")}-${installation}`);
   const { manifest } = await store.backup(`${folder}.partial`);
   await realFiles.rename(`${folder}.partial`, folder);
   await realFiles.syncFolder(directory);
 
   const superseded: { readonly path: string; readonly last: number }[] = [];
-  for (const name of names.filter((each) => NAME.test(each))) {
+  for (const name of names.filter((each) => !isPartial(each))) {
     const path = join(directory, name);
     const last = await lastRecord(path);
     // One with more records is from before a restore or a loss of data, and may be the only copy of them.
@@ -35,6 +40,10 @@ export async function writeRotatedBackup(
     await realFiles.remove(`${path}.partial`);
   }
   return `backed up revision ${String(manifest.revision)} to ${folder}; older backups deleted: ${String(expired.length)}`;
+}
+
+function isPartial(name: string): boolean {
+  return name.endsWith(".partial");
 }
 
 /** Infinity if the directory is not a readable backup, so that it stays. */

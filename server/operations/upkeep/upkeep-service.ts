@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import type { UpkeepView } from "../../../contract/api/system/views.ts";
 import { UPKEEP_TASKS, type UpkeepTask } from "../../../contract/workflows/upkeep.ts";
+import { digestOf } from "../../../graph/canonical-json.ts";
 import { type FoldedLog, openFoldedLog } from "../../../graph/disk/folded-log.ts";
 import { DAY_MS } from "../../../graph/documents/retained-files.ts";
 import { createMutex } from "../../../graph/mutex.ts";
@@ -25,10 +26,13 @@ type Log = FoldedLog<Partial<Record<UpkeepTask, TaskRecord>>, TaskRecord>;
 interface UpkeepOptions extends HoldContext {
   readonly settings: UpkeepSettings;
   readonly clock: () => Date;
+  /** The id under which the data directory uses a shared Temporal server. `temporal detach` changes it. */
+  readonly temporalId?: string | undefined;
 }
 
 /** The names of backups count seconds. */
 const BACKUP_NAME_MS = 1000;
+const INSTALLATION_DIGITS = 8;
 
 export class UpkeepService {
   readonly #options: UpkeepOptions;
@@ -106,9 +110,17 @@ export class UpkeepService {
     return this.#mutex.run(() => this.#log.close());
   }
 
+  /** A copy has another storage id, a detached clone another Temporal id, and any other server another first start. */
+  async #installation(): Promise<string> {
+    const { store, temporalId } = this.#options;
+    const marks = [await store.claim.storageId(), temporalId, this.#log.table.backup?.enabledAt];
+    return digestOf(JSON.stringify(marks)).slice(0, INSTALLATION_DIGITS);
+  }
+
   async #perform(task: UpkeepTask, now: Date): Promise<string> {
     const { store, settings } = this.#options;
-    if (task === "backup" && settings.backup !== undefined) return writeRotatedBackup(store, settings.backup, now);
+    if (task === "backup" && settings.backup !== undefined)
+      return writeRotatedBackup(store, { ...settings.backup, installation: await this.#installation() }, now);
     if (settings.prune === undefined) throw new RangeError(`no settings of ${task}`);
     const before = new Date(now.getTime() - settings.prune.keepDays * DAY_MS);
     const request = { before, actor: "upkeep", key: `upkeep/${now.toISOString()}` };

@@ -3,10 +3,13 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { verifyBackup } from "../../../graph/backup/verify-backup.ts";
 import { realFiles } from "../../../graph/disk/files.ts";
+import { writeRotatedBackup } from "../../../server/operations/upkeep/rotate-backups.ts";
 import { upkeepSchema } from "../../../server/operations/upkeep/settings.ts";
 import { UpkeepService } from "../../../server/operations/upkeep/upkeep-service.ts";
 import { dayStart, fillAged, openAged, testClock } from "../../support/graph-aged-store.ts";
 import { planRecord, testFolder } from "../../support/graph-bodies.ts";
+
+const OLDEST = "tenure-20000103T000000Z";
 
 async function lab(settings: object, { filled = false } = {}) {
   const clock = testClock();
@@ -15,8 +18,8 @@ async function lab(settings: object, { filled = false } = {}) {
   if (filled) await fillAged(store, clock);
   const time = { day: 60 };
   clock.to(time.day);
-  const open = async () => {
-    const options = { store, settings: upkeepSchema.parse(settings), clock: () => dayStart(time.day) };
+  const open = async (temporalId?: string) => {
+    const options = { store, temporalId, settings: upkeepSchema.parse(settings), clock: () => dayStart(time.day) };
     const service = await UpkeepService.open(options);
     onTestFinished(() => service.close());
     return service;
@@ -26,23 +29,51 @@ async function lab(settings: object, { filled = false } = {}) {
 
 test("backups rotate, and nothing else in their directory is deleted", async () => {
   const directory = testFolder();
-  for (const name of ["by-hand", "tenure-20000101T000000Z", "tenure-20000102T000000Z.partial"])
-    mkdirSync(join(directory, name));
+  const others = ["by-hand", "tenure-20000101T000000Z", "tenure-20000102T000000Z-00000000.partial"];
+  for (const name of others) mkdirSync(join(directory, name));
   const { service, time } = await lab({ backup: { every: "1d", directory, keep: 2 } });
   const written: string[] = [];
-  for (; time.day < 64; time.day += 1) written.push(/tenure-\d+T\d+Z/u.exec(await service.run("backup"))?.[0] ?? "");
-  expect(readdirSync(directory).sort()).toEqual(["by-hand", "tenure-20000101T000000Z", ...written.slice(2)]);
+  for (; time.day < 64; time.day += 1) {
+    const [name = "", installation] = /tenure-\d+T\d+Z-(\w+)/u.exec(await service.run("backup")) ?? [];
+    written.push(name);
+    if (time.day === 60)
+      for (const end of ["", ".partial"]) mkdirSync(join(directory, `${OLDEST}-${installation}${end}`));
+  }
+  const unreadable = written[0].replace(/^tenure-\w+/u, OLDEST);
+  expect(readdirSync(directory).sort()).toEqual([...others, unreadable, ...written.slice(2)]);
   await expect(verifyBackup(join(directory, written[3] ?? ""), realFiles)).resolves.toHaveProperty("manifest");
 });
 
 test("a server that lost its data does not expire the backups that have it", async () => {
   const directory = testFolder();
-  const settings = { backup: { every: "1d", directory, keep: 1 } };
-  await (await lab(settings, { filled: true })).service.run("backup");
+  const rotation = { directory, keep: 1, installation: "0123abcd" };
+  await writeRotatedBackup((await lab({}, { filled: true })).store, rotation, dayStart(60));
   const [full] = readdirSync(directory);
-  const empty = await lab(settings);
-  for (empty.time.day = 61; empty.time.day < 63; empty.time.day += 1) await empty.service.run("backup");
+  const empty = await lab({});
+  for (const day of [61, 62]) await writeRotatedBackup(empty.store, rotation, dayStart(day));
   expect(readdirSync(directory).sort()).toEqual([full, expect.stringMatching(/^tenure-/u)]);
+});
+
+test("installations that share a directory and a schedule each keep their own backups", async () => {
+  const directory = testFolder();
+  const settings = { backup: { every: "1d", directory, keep: 1 } };
+  const first = await lab(settings);
+  const second = await lab(settings);
+  await first.service.run("backup");
+  await second.service.run("backup");
+  await first.service.close();
+  first.time.day += 1;
+  await (await first.open("detached")).run("backup");
+  expect(readdirSync(directory)).toHaveLength(3);
+});
+
+test("a restarted server expires its earlier backups", async () => {
+  const directory = testFolder();
+  const { service, time, open } = await lab({ backup: { every: "1d", directory, keep: 1 } });
+  await service.run("backup");
+  await service.close();
+  time.day += 1;
+  expect(await (await open()).run("backup")).toContain("older backups deleted: 1");
 });
 
 test("a repeated or unconfigured run does nothing", async () => {

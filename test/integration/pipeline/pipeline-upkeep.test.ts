@@ -19,7 +19,7 @@ test("the settings switch the schedules on and off", async () => {
     const tasks = (await site.api.get<StatusView>("/status")).upkeep ?? [];
     return tasks.filter(({ lastSuccess }) => lastSuccess !== undefined).length === 2 ? true : undefined;
   });
-  expect(readdirSync(directory)).toEqual([expect.stringMatching(/^tenure-\d{8}T\d{6}Z$/u)]);
+  expect(readdirSync(directory)).toEqual([expect.stringMatching(/^tenure-\d{8}T\d{6}Z-[0-9a-f]{8}$/u)]);
   const schedule = temporal.schedule.getHandle("schedule/backup");
   expect((await schedule.describe()).info.nextActionTimes[0]?.getUTCHours()).toBe(2);
 
