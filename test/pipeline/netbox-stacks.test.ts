@@ -64,6 +64,12 @@ test("case 331: a trunk that is opened to all VLANs loses none, and the plan lin
   expect(trunkVlans()).toEqual(["10", "20", "30"]);
 });
 
+test("a VLAN that the token no longer sees is not deleted from the trunk", async () => {
+  lab.tap.before = (url) => url.pathname.endsWith("/ipam/vlans/") && url.searchParams.set("id", String(office));
+  expect(await sync()).toMatchObject({ code: 1, err: expect.stringContaining("(deleted or hidden: 20, 30)") });
+  lab.tap.before = undefined;
+});
+
 test("a hidden port, a clash of port names and a native VLAN give no plan", async () => {
   const { variables } = await site.show("sw1");
   lab.tap.before = (url) => url.searchParams.delete("device_id", String(stack.second));

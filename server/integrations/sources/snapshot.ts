@@ -3,6 +3,7 @@ import type { RowDrop, SourceNote, SourceSnapshot } from "../../../contract/api/
 import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
 import type { Labels, Variables } from "../../../model/device-metadata.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
+import type { VlanRow } from "./netbox/replies.ts";
 
 export interface SourceDevice extends Omit<SourceSnapshot["devices"][number], "labels" | "variables"> {
   readonly labels: Labels;
@@ -46,6 +47,32 @@ export function emptiedDevices(
   const emptied = before.filter((device) => empty.has(device.id) && count(device) >= SMALL_DROP);
   const kind = `interfaces on ${namesText(emptied.map(({ name }) => name))}`;
   return emptied.length === 0 ? [] : [{ kind, before: emptied.reduce((sum, each) => sum + count(each), 0), after: 0 }];
+}
+
+/** NetBox counts no VLANs for a device, so one that the token may no longer view looks like a deleted one. */
+export function vanishedVlans(before: SourceSnapshot["devices"], after: SourceSnapshot["devices"]): readonly RowDrop[] {
+  const present = new Map(after.map((device) => [device.id, allVlansOf(device)]));
+  const known = new Set<number>();
+  const missing = new Map<number, number>();
+  for (const device of before) {
+    const now = present.get(device.id);
+    if (now === undefined) continue;
+    const ids = new Set(now.map(({ id }) => id));
+    const numbers = new Set(now.map(({ vid }) => vid));
+    for (const { id, vid } of allVlansOf(device) ?? []) {
+      known.add(id);
+      if (!ids.has(id) && !numbers.has(vid)) missing.set(id, vid);
+    }
+  }
+  if (missing.size === 0) return [];
+  const names = [...new Set(missing.values())].sort((a, b) => a - b).map(String);
+  const kind = `of the VLANs of tagged-all ports (deleted or hidden: ${namesText(names)})`;
+  return [{ kind, before: known.size, after: known.size - missing.size }];
+}
+
+/** Undefined without a `tagged-all` port. */
+function allVlansOf({ variables }: SourceSnapshot["devices"][number]): readonly VlanRow[] | undefined {
+  return variables["netbox_all_vlans"] as readonly VlanRow[] | undefined;
 }
 
 /** Rows that exist, but that the token may not view. However few they are, they must not read as deleted. */

@@ -14,7 +14,7 @@ import { dueServices } from "./plans/due-services.ts";
 import { planChanges } from "./plans/source-plan.ts";
 import { resolveHosts } from "./resolve-hosts.ts";
 import type { SourceSettings } from "./settings.ts";
-import { type Snapshot, confirmationCode, emptiedDevices, largeDrops, newlyHidden } from "./snapshot.ts";
+import { type Snapshot, confirmationCode, emptiedDevices, largeDrops, newlyHidden, vanishedVlans } from "./snapshot.ts";
 import { type Binding, type SourceState, readSnapshot, writeSnapshot } from "../../intent/sources/source-files.ts";
 import { type Updated, unfinished, updateInventory } from "./update-inventory.ts";
 
@@ -96,7 +96,8 @@ async function dropsOf({ store, settings, state }: SyncContext, snapshot: Snapsh
   const stored = await readSnapshot(store, settings.name);
   const last = stored?.url === settings.url ? stored : undefined;
   const emptied = isCovered || last === undefined ? [] : emptiedDevices(last.devices, snapshot.devices);
-  return [...totals, ...emptied, ...newlyHidden(last, snapshot)];
+  const vlans = settings.maxDrop === 100 ? [] : vanishedVlans(last?.devices ?? [], snapshot.devices);
+  return [...totals, ...emptied, ...vlans, ...newlyHidden(last, snapshot)];
 }
 
 export function confirmedMatches(input: MatchInput, confirm: string | undefined): Matches {

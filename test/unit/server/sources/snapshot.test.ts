@@ -4,7 +4,7 @@ import { parse } from "yaml";
 import { deviceRow } from "../../../../server/integrations/sources/netbox/replies.ts";
 import { toSnapshot } from "../../../../server/integrations/sources/netbox/to-snapshot.ts";
 import { sourcesSchema } from "../../../../server/integrations/sources/settings.ts";
-import { emptiedDevices, largeDrops } from "../../../../server/integrations/sources/snapshot.ts";
+import { emptiedDevices, largeDrops, vanishedVlans } from "../../../../server/integrations/sources/snapshot.ts";
 
 async function snapshotOf(context: string, more: object = {}) {
   const absent = Object.fromEntries(Object.keys(deviceRow.shape).map((name) => [name, null]));
@@ -138,6 +138,19 @@ test("a device that loses all its interfaces is a drop, unless it had few or is 
   expect(emptiedDevices(devices(48, 48, 2, 48), devices(1, 0, 0))).toEqual([
     { kind: "interfaces on r1", before: 48, after: 0 },
   ]);
+});
+
+test("a VLAN that a tagged-all port loses is a drop, unless it was renumbered or replaced", () => {
+  const device = (netbox_all_vlans?: object[]) => [
+    { id: 1, name: "r1", status: "active", labels: {}, variables: { netbox_all_vlans } },
+  ];
+  const office = { id: 1, vid: 10 };
+  const before = device([office, { id: 2, vid: 20 }]);
+  expect(vanishedVlans(before, device([office, { id: 3, vid: 30 }]))).toEqual([
+    { kind: "of the VLANs of tagged-all ports (deleted or hidden: 20)", before: 2, after: 1 },
+  ]);
+  for (const after of [device([office, { id: 2, vid: 21 }]), device([office, { id: 3, vid: 20 }]), device(), []])
+    expect(vanishedVlans(before, after)).toEqual([]);
 });
 
 test("the example's settings are valid, and usual mistakes are named", () => {
