@@ -1,5 +1,6 @@
 /** A forge's REST API: authentication, validated replies and paging. */
 import { z } from "zod";
+import { isPrivateTransport } from "../../../runtime/api/private-transport.ts";
 import { type JsonReply, OutgoingError, requestJson } from "../../../runtime/http/outgoing.ts";
 import type { Credential } from "./credential.ts";
 import { forgeError } from "./forge-error.ts";
@@ -8,6 +9,8 @@ export interface ForgeOptions {
   readonly signal?: AbortSignal | undefined;
   /** For each request. */
   readonly timeoutMs?: number | undefined;
+  /** Allows HTTP beyond loopback. */
+  readonly plaintext?: boolean | undefined;
 }
 
 export interface ApiSettings extends ForgeOptions {
@@ -92,7 +95,15 @@ export class ForgeApi {
     body?: object,
     isRetry = false,
   ): Promise<JsonReply> {
-    const { baseUrl, credential, permissionFor, ...request } = this.#settings;
+    const { baseUrl, credential, permissionFor, plaintext, ...request } = this.#settings;
+    // Not an error of config.yaml: the server must start, and change devices without this repository.
+    if (plaintext !== true && !isPrivateTransport(new URL(baseUrl))) {
+      throw forgeError(
+        "refused",
+        `${this.service} at ${new URL(baseUrl).origin} would get the token in clear text. Nothing was sent`,
+        "use https in the repository's url in config.yaml, or set plaintext: true",
+      );
+    }
     const authorization = `Bearer ${await credential.token()}`;
     try {
       return await requestJson({ ...request, method, url: baseUrl + path, authorization, body });

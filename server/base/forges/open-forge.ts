@@ -17,7 +17,7 @@ const MAX_DESCRIPTION = 140;
 
 /** Sends nothing yet. Keep one for each repository: it serializes its comments, so that none is created twice. */
 export function openForge(settings: RepositorySettings, options: ForgeOptions = {}): Forge {
-  const driver = DRIVERS[settings.kind](settings, options);
+  const driver = DRIVERS[settings.kind](settings, { ...options, plaintext: settings.plaintext });
   const commenting = createMutex();
   const commitsSince = directoryHistory(driver);
   return {

@@ -21,6 +21,8 @@ const repositorySchema = z
       )
       .transform((url) => new URL(url).href.replace(/\/+$/u, ""))
       .optional(),
+    /** Allows HTTP beyond loopback. */
+    plaintext: z.boolean().optional(),
     project: z.string().regex(PROJECT, "expected OWNER/REPOSITORY, without .git"),
     token: secretReferenceSetting.optional(),
     /** A GitHub App. `id` is its App ID or client ID. */

@@ -92,3 +92,16 @@ test.each([
 ])("the repository setting %j is refused", (change) => {
   expect(repositoriesSchema.safeParse([{ ...REPOSITORY, ...change }]).success).toBe(false);
 });
+
+test.each(["github", "gitlab", "gitea"])(
+  "%s gets no token over HTTP beyond loopback, unless that is allowed",
+  async (kind) => {
+    // The token does not exist, so no request is sent in either case.
+    const read = (plaintext?: boolean): Promise<unknown> => {
+      const given = { ...REPOSITORY, kind, url: "http://git.invalid", token: "env:TENURE_TEST_UNSET", plaintext };
+      return openForge(repositoriesSchema.parse([given])[0]).pullRequest(1);
+    };
+    await expect(read()).rejects.toThrow("would get the token in clear text");
+    await expect(read(true)).rejects.toThrow("token env:TENURE_TEST_UNSET");
+  },
+);
