@@ -6,6 +6,9 @@ import { StoreError } from "../../store-error.ts";
 const SSL_MODES = ["disable", "allow", "prefer", "require", "verify-ca", "verify-full"] as const;
 type SslMode = (typeof SSL_MODES)[number];
 
+const LOGIN_METHODS = ["password", "md5", "scram-sha-256", "gss", "sspi", "oauth", "none"] as const;
+export type LoginMethod = (typeof LOGIN_METHODS)[number];
+
 /** The values of the driver's parameter `ssl`. */
 const DRIVER_MODES = new Map<string, SslMode>([
   ["true", "verify-full"],
@@ -33,6 +36,8 @@ const VARIABLES = {
   sslkey: "PGSSLKEY",
   sslpassword: undefined,
   sslnegotiation: "PGSSLNEGOTIATION",
+  channel_binding: "PGCHANNELBINDING",
+  require_auth: "PGREQUIREAUTH",
 } as const;
 type UrlParameters = Readonly<Partial<Record<keyof typeof VARIABLES | "ssl", string>>>;
 
@@ -46,12 +51,19 @@ export interface Host {
   readonly sslMode: SslMode;
 }
 
+export interface LoginRules {
+  /** Those that the server may ask for. */
+  readonly methods: readonly LoginMethod[];
+  readonly needsBinding: boolean;
+}
+
 export interface ConnectionUrl {
   /** Never holds a password. */
   readonly description: string;
   readonly hosts: readonly Host[];
   /** For each host. */
   readonly connectTimeoutMs: number;
+  readonly login: LoginRules;
   readonly parameters: UrlParameters;
 }
 
@@ -74,6 +86,7 @@ export function parseConnectionUrl(url: string, environment: NodeJS.ProcessEnv):
     description: `PostgreSQL at ${hosts.map(({ label }) => label).join(",")}${dbname === undefined ? "" : `/${dbname}`}`,
     hosts,
     connectTimeoutMs: (Number(timeout) > 0 ? Number(timeout) : CONNECT_TIMEOUT_SECONDS) * 1000,
+    login: loginRulesOf(parameters),
     parameters,
   };
 }
@@ -131,6 +144,18 @@ function sslModeOf(host: Pick<Host, "address">, given: UrlParameters, parameters
   if (sslrootcert === "system" && mode !== "verify-full")
     throw invalid("has sslrootcert=system, which needs sslmode=verify-full");
   return mode;
+}
+
+function loginRulesOf({ channel_binding: binding = "prefer", require_auth: required }: UrlParameters): LoginRules {
+  if (!["disable", "prefer", "require"].includes(binding))
+    throw invalid(`has channel_binding=${binding}. Use disable, prefer or require`);
+  const names = required?.split(",") ?? [];
+  const sign = names.every((name) => name.startsWith("!")) ? "!" : "";
+  const named = LOGIN_METHODS.filter((method) => names.includes(sign + method));
+  if (named.length < new Set(names).size)
+    throw invalid(`has require_auth=${names.join()}. Use some of ${LOGIN_METHODS.join(", ")}, all or none with "!"`);
+  const methods = sign === "" ? named : LOGIN_METHODS.filter((method) => !named.includes(method));
+  return { methods, needsBinding: binding === "require" };
 }
 
 function invalid(problem: string): StoreError {

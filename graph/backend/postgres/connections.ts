@@ -3,6 +3,7 @@ import pg, { type Client } from "pg";
 import { errorMessage } from "../../../runtime/error-message.ts";
 import { StoreError } from "../../store-error.ts";
 import type { ConnectionUrl, Host } from "./connection-url.ts";
+import { logIn } from "./login.ts";
 import { NoAnswer, ReadOnlyServer, runStatement, within } from "./statement.ts";
 import { type Encryption, encryptionsOf, tlsOptions, tlsRemedy } from "./tls.ts";
 
@@ -47,7 +48,7 @@ export class Connections {
   }
 
   async #connect(host: Host, encryption: Encryption, signal: AbortSignal): Promise<Client> {
-    const { parameters, connectTimeoutMs } = this.#url;
+    const { parameters, login, connectTimeoutMs } = this.#url;
     const ssl = encryption === "tls" && (await tlsOptions(this.#url, host));
     signal.throwIfAborted();
     const client = new pg.Client({
@@ -60,6 +61,7 @@ export class Connections {
       application_name: parameters.application_name ?? "tenure",
       ssl,
       sslnegotiation: parameters.sslnegotiation === "direct" ? "direct" : "postgres",
+      enableChannelBinding: login.needsBinding,
       keepAlive: true,
       keepAliveInitialDelayMillis: KEEPALIVE_MS,
     });
@@ -70,7 +72,7 @@ export class Connections {
     try {
       await within(
         connectTimeoutMs,
-        client.connect().then(() => runStatement(client, connectTimeoutMs, "SELECT")),
+        logIn(client, login).then(() => runStatement(client, connectTimeoutMs, "SELECT")),
       );
     } catch (error) {
       this.drop(client);

@@ -31,6 +31,7 @@ hostssl all tls_only 127.0.0.1/32 trust
 hostnossl all plain_only 127.0.0.1/32 trust
 hostssl all certified 127.0.0.1/32 cert
 host all secret 127.0.0.1/32 scram-sha-256
+host all clear 127.0.0.1/32 password
 `;
 
 async function connect(url: string): Promise<Database> {
@@ -73,7 +74,7 @@ describe.skipIf(lacksPostgres)("a hosted database", () => {
     issue("server", "localhost", true);
     issue("client", "certified", true);
     chownSync(join(folder, "server.key"), statSync(folder).uid, statSync(folder).gid);
-    for (const role of ["ordinary", "tls_only", "plain_only", "certified", "secret"])
+    for (const role of ["ordinary", "tls_only", "plain_only", "certified", "secret", "clear"])
       await sql(urlOf(), `CREATE ROLE ${role} LOGIN PASSWORD 'a/b@c+d'`);
     await secure.stop();
     writeFileSync(join(folder, "pg_hba.conf"), RULES);
@@ -103,6 +104,19 @@ describe.skipIf(lacksPostgres)("a hosted database", () => {
       urlOf(trusting, undefined, plain),
     ];
     for (const url of urls) expect(await encryptionOf(url).catch(() => "refused"), url).toBe(encryptionOfPsql(url));
+  });
+
+  it.each([
+    ["channel_binding=require", ["secret"]],
+    ["channel_binding=require&sslmode=disable", []],
+    ["require_auth=scram-sha-256", ["secret"]],
+    ["require_auth=password,none", ["tenure", "clear"]],
+    ["require_auth=!password", ["tenure", "secret"]],
+  ])("logs in with %s only as %j", async (query, allowed) => {
+    for (const user of ["tenure", "secret", "clear"]) {
+      const result = await encryptionOf(urlOf(query, `${user}:a%2Fb%40c+d@127.0.0.1`)).catch(String);
+      expect(result, user).toMatch(allowed.includes(user) ? /^tls$/u : query.split("=")[0]);
+    }
   });
 
   it.each([

@@ -37,6 +37,9 @@ it.each([
   ["target_session_attrs=standby", "needs the primary"],
   ["port=1,2", "one for each host"],
   ["port=70000", "invalid port"],
+  ["channel_binding=required", "Use disable, prefer or require"],
+  ["require_auth=scram", "Use some of"],
+  ["require_auth=md5,!password", "all or none"],
 ])("refuses ?%s", (query, message) => {
   expect(() => parseConnectionUrl(`postgres://a/d?${query}`, {})).toThrow(message);
 });
