@@ -100,6 +100,27 @@ describePeer("OpenSSH", missingOpenSsh(), () => {
     await expect(logIn({ port: ports.old })).rejects.toThrow("cipher algorithm; it offers aes128-cbc");
   });
 
+  it.each([
+    ["Ciphers -aes*,chacha20-poly1305@openssh.com", "cipher"],
+    ["Ciphers aes128-cbc", "cipher"],
+    ["KexAlgorithms -*", "key exchange"],
+    ["HostKeyAlgorithms ssh-dss", "host key"],
+    ["Ciphers aes128-ctr\nMACs -hmac-sha?*", "MAC"],
+  ])("does not use what %j disables", async (config, kind) => {
+    lab.write("config", config);
+    await expect(logIn({})).rejects.toMatchObject({
+      message: expect.stringContaining(`no matching ${kind} algorithm`),
+      remedy: expect.stringContaining("in the worker's SSH configuration"),
+    });
+  });
+
+  it("uses the algorithms that the configuration leaves", async () => {
+    lab.write("config", "HostKeyAlgorithms -ssh-ed25519,ecdsa-*\nCiphers aes256-ctr\nMACs ^hmac-sha2-512");
+    expect((await logIn({})).hostKey.type).toBe("ssh-rsa");
+    lab.write("config", "HostKeyAlgorithms -*");
+    await expect(logIn({})).rejects.toThrow("leaves no algorithm");
+  });
+
   it("case 145: carries megabytes through a chain of jump hosts", async () => {
     const facts = await logIn({ jumpHosts: [bastion(), bastion()], ...pin(keys.rsa) }, 5_000_000);
     expect(facts.jumpHostKeys.map(({ sha256 }) => sha256)).toEqual([keys.bastion.sha256, keys.bastion.sha256]);

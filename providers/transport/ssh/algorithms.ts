@@ -2,6 +2,8 @@
 import type { Duplex } from "node:stream";
 import type { Algorithms, ServerHostKeyAlgorithm } from "ssh2";
 import { ProviderError, ProviderErrorCode } from "../../error.ts";
+import { invalidConfig } from "./errors.ts";
+import type { HostSettings } from "./openssh-config.ts";
 
 /** Offered only on request (RFC 9142), and then after all others. */
 const LEGACY = {
@@ -10,6 +12,44 @@ const LEGACY = {
   cipher: ["aes256-cbc", "aes192-cbc", "aes128-cbc", "3des-cbc"],
   hmac: ["hmac-sha1-96", "hmac-md5", "hmac-md5-96"],
 } as const;
+
+type Category = keyof typeof LEGACY;
+
+export interface AlgorithmChoice {
+  /** The legacy algorithms among these are offered. */
+  readonly legacy: readonly string[];
+  /** The default algorithms that match are not offered. */
+  readonly disabled: Readonly<Partial<Record<Category, RegExp>>>;
+}
+
+const CATEGORIES = [
+  ["kex", "key exchange", "KexAlgorithms"],
+  ["serverHostKey", "host key", "HostKeyAlgorithms"],
+  ["cipher", "cipher", "Ciphers"],
+  ["hmac", "MAC", "MACs"],
+] as const;
+
+/** As in OpenSSH, `+` and `^` add to the defaults, `-` removes from them, and a plain list replaces them. */
+export function configuredAlgorithms(settings: HostSettings): AlgorithmChoice {
+  const legacy: string[] = [];
+  const disabled: Partial<Record<Category, RegExp>> = {};
+  for (const [category, , keyword] of CATEGORIES) {
+    const [list = "+"] = settings(keyword.toLowerCase());
+    const names = list.replace(/^[+^-]/u, "").split(",");
+    const named = `(?:${names.map(patternOf).join("|")})$`;
+    if (list.startsWith("-")) disabled[category] = new RegExp(`^${named}`, "u");
+    else legacy.push(...names);
+    if (!/^[+^-]/u.test(list)) disabled[category] = new RegExp(`^(?!${named})`, "u");
+  }
+  return { legacy, disabled };
+}
+
+function patternOf(name: string): string {
+  return name
+    .replaceAll(/[$()+.[\\\]^{|}]/gu, "\\$&")
+    .replaceAll("?", ".")
+    .replaceAll(/\*+/gu, ".*");
+}
 
 export const LEGACY_ALGORITHMS: readonly string[] = Object.values(LEGACY).flat();
 
@@ -29,24 +69,41 @@ export function keyTypeOf(algorithm: string): string {
 }
 
 export function hostKeyAlgorithms(
-  legacy: readonly string[],
+  { legacy, disabled }: AlgorithmChoice,
   preferredTypes: readonly string[],
 ): ServerHostKeyAlgorithm[] {
   const rank = (algorithm: string): number => (preferredTypes.includes(keyTypeOf(algorithm)) ? 0 : 1);
-  const all = [...HOST_KEY_ALGORITHMS, ...LEGACY.serverHostKey.filter((name) => legacy.includes(name))];
+  const all = [
+    ...HOST_KEY_ALGORITHMS.filter((name) => disabled.serverHostKey?.test(name) !== true),
+    ...LEGACY.serverHostKey.filter((name) => legacy.includes(name)),
+  ];
+  // The library would read an empty list as its defaults.
+  if (all.length === 0) throw invalidConfig("HostKeyAlgorithms leaves no algorithm that Tenure supports");
   return all.sort((a, b) => rank(a) - rank(b));
 }
 
-export function clientAlgorithms(legacy: readonly string[], serverHostKey: ServerHostKeyAlgorithm[]): Algorithms {
-  const adding = <Name extends string>(names: readonly Name[]): Record<"append" | "prepend" | "remove", Name[]> => ({
+export function clientAlgorithms(
+  { legacy, disabled }: AlgorithmChoice,
+  serverHostKey: ServerHostKeyAlgorithm[],
+): Algorithms {
+  const changes = <Name extends string>(
+    names: readonly Name[],
+    unwanted: RegExp | undefined,
+  ): Record<"remove" | "append" | "prepend", Name[]> => ({
+    // The library applies these in order. Its manual allows a RegExp, which its types lack.
+    remove: unwanted === undefined ? [] : [unwanted as unknown as Name],
     append: names.filter((name) => legacy.includes(name)),
     prepend: [],
-    remove: [],
   });
-  return { serverHostKey, kex: adding(LEGACY.kex), cipher: adding(LEGACY.cipher), hmac: adding(LEGACY.hmac) };
+  return {
+    serverHostKey,
+    kex: changes(LEGACY.kex, disabled.kex),
+    cipher: changes(LEGACY.cipher, disabled.cipher),
+    hmac: changes(LEGACY.hmac, disabled.hmac),
+  };
 }
 
-export type ServerOffer = Readonly<Record<keyof typeof LEGACY, readonly string[]>>;
+export type ServerOffer = Readonly<Record<Category, readonly string[]>>;
 
 const MAX_GREETING_BYTES = 65_536;
 /** Packet length, padding length, message number and cookie. */
@@ -79,23 +136,23 @@ function parseOffer(greeting: Buffer): ServerOffer {
   return { kex, serverHostKey, cipher, hmac };
 }
 
-const CATEGORIES = [
-  ["kex", "key exchange"],
-  ["serverHostKey", "host key"],
-  ["cipher", "cipher"],
-  ["hmac", "MAC"],
-] as const;
-
 /** Undefined if the error is not a failed negotiation. */
-export function negotiationError(error: Error, target: string, offer: ServerOffer): ProviderError | undefined {
+export function negotiationError(
+  error: Error,
+  target: string,
+  offer: ServerOffer,
+  { disabled }: AlgorithmChoice,
+): ProviderError | undefined {
   const category = CATEGORIES.find(([, word]) => error.message.includes("no matching") && error.message.includes(word));
   if (category === undefined) return undefined;
-  const [list, word] = category;
+  const [list, word, keyword] = category;
+  const remedy = offer[list].some((name) => LEGACY_ALGORITHMS.includes(name))
+    ? "enable a current algorithm on the device, or allow old ones for it with --ssh-legacy-algorithms"
+    : "enable another algorithm on the device; Tenure supports none of these";
+  const isDisabled = offer[list].some((name) => disabled[list]?.test(name));
   return new ProviderError({
     code: ProviderErrorCode.ProtocolError,
     message: `SSH with ${target} failed: no matching ${word} algorithm; it offers ${offer[list].join(", ")}`,
-    remedy: offer[list].some((name) => LEGACY_ALGORITHMS.includes(name))
-      ? "enable a current algorithm on the device, or allow old ones for it with --ssh-legacy-algorithms"
-      : "enable another algorithm on the device; Tenure supports none of these",
+    remedy: isDisabled ? `allow one of these under ${keyword} in the worker's SSH configuration` : remedy,
   });
 }

@@ -47,7 +47,7 @@ export async function logIn(hop: Hop, jumpHost: Client | undefined, options: Han
   const plan = await planLogin(hop);
   // A jump host drops connections when many are waiting to log in.
   if (hop.isJumpHost) await hop.credentials.gate?.approach();
-  let hostKeys = hostKeyAlgorithms(hop.legacyAlgorithms, expectedKeyTypes(hop));
+  let hostKeys = hostKeyAlgorithms(hop.algorithms, expectedKeyTypes(hop));
   let mismatch: ProviderError | undefined;
   for (;;) {
     if (options.signal?.aborted === true) throw cancelled(hop.target);
@@ -108,7 +108,7 @@ async function handshake(
   client.on("error", (error) => {
     // After an error of the agent the library tries the next key.
     if (error.level === "agent") return;
-    firstError ??= negotiationError(error, target, offer()) ?? fromSshError(error, target);
+    firstError ??= negotiationError(error, target, offer(), hop.algorithms) ?? fromSshError(error, target);
     destroy();
   });
   const ended = new Promise<ProviderError>((resolve) => {
@@ -125,7 +125,7 @@ async function handshake(
   client.connect({
     sock: stream,
     username: credentials.username,
-    algorithms: clientAlgorithms(hop.legacyAlgorithms, hostKeys),
+    algorithms: clientAlgorithms(hop.algorithms, hostKeys),
     readyTimeout: 0,
     keepaliveInterval: options.keepalive?.intervalMs ?? 15_000,
     keepaliveCountMax: options.keepalive?.maxMissed ?? 3,

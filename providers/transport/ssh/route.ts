@@ -1,7 +1,7 @@
 /** Combines the settings of a device with OpenSSH's client files into the hops that lead to it. */
 import { userInfo } from "node:os";
 import type { Credentials, HostKeyCheck, JumpHost, OpenSshFiles, SshEndpoint } from "../../capability.ts";
-import { LEGACY_ALGORITHMS } from "./algorithms.ts";
+import { type AlgorithmChoice, LEGACY_ALGORITHMS, configuredAlgorithms } from "./algorithms.ts";
 import { invalidConfig } from "./errors.ts";
 import { type KnownKey, knownKeys } from "./known-hosts.ts";
 import { type HostSettings, expandHome, hostSettings, readIfPresent } from "./openssh-config.ts";
@@ -19,7 +19,7 @@ export interface Hop {
   readonly identitiesOnly: boolean;
   readonly hostKey: HostKeyCheck;
   readonly knownKeys: readonly KnownKey[];
-  readonly legacyAlgorithms: readonly string[];
+  readonly algorithms: AlgorithmChoice;
   /** A shell command whose input and output replace the socket. */
   readonly proxyCommand: string | undefined;
   readonly via: Hop | undefined;
@@ -40,7 +40,8 @@ export async function routeTo(destination: SshDestination): Promise<Hop> {
   const usesConfigPort = destination.portIsDefault === true && portOf(settings) !== SSH_PORT;
   const port = usesConfigPort ? portOf(settings) : destination.port;
   const hop = await resolveHop({ ...destination, port }, settings, { files, jumpHosts, depth: 0 });
-  return destination.legacyAlgorithms === true ? { ...hop, legacyAlgorithms: LEGACY_ALGORITHMS } : hop;
+  if (destination.legacyAlgorithms !== true) return hop;
+  return { ...hop, algorithms: { ...hop.algorithms, legacy: LEGACY_ALGORITHMS } };
 }
 
 interface HopContext {
@@ -76,7 +77,7 @@ async function resolveHop(wanted: JumpHost, settings: HostSettings, context: Hop
     identitiesOnly: settings("identitiesonly")[0] === "yes",
     hostKey: wanted.hostKey,
     knownKeys: await readKnownKeys(paths, alias ?? host, alias === undefined ? port : SSH_PORT, wanted.hostKey),
-    legacyAlgorithms: enabledAlgorithms(settings),
+    algorithms: configuredAlgorithms(settings),
     proxyCommand: context.jumpHosts === undefined ? proxyCommand(settings, tokens) : undefined,
     via: await previousHop(context.jumpHosts ?? proxyJumps(settings, files), context),
   };
@@ -140,13 +141,6 @@ async function readKnownKeys(
     knownKeys({ path, text: (await readIfPresent(path, INPUT_LIMITS.knownHosts)) ?? "" }, host, port, which),
   );
   return (await Promise.all(keys)).flat();
-}
-
-function enabledAlgorithms(settings: HostSettings): readonly string[] {
-  return ["kexalgorithms", "hostkeyalgorithms", "ciphers", "macs"]
-    .flatMap((keyword) => settings(keyword))
-    .filter((list) => !list.startsWith("-"))
-    .flatMap((list) => list.replace(/^[+^]/u, "").split(","));
 }
 
 function portOf(settings: HostSettings): number {
