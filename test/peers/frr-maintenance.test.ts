@@ -149,7 +149,7 @@ describe.skipIf(lacksRouters)("a maintenance on two FRR spines", { timeout: isLo
         await reached(plan, name, 2).then(killServer);
         await received(name, ACTIVATES).then(killServer);
         await reached(plan, name, 4).then(killServer);
-        await lab.ok(`plan continue ${plan.plan} --no-wait`);
+        await lab.ok(`plan continue ${plan.plan} --step ${name}:4 --no-wait`);
         await reached(plan, name, 5).then(killServer);
         await received(name, UNDRAINS).then(killServer);
         await reached(plan, name, 7).then(killServer);

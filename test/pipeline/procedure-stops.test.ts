@@ -160,7 +160,7 @@ test("a procedure does not continue after the change of a finished round was und
   expect(await site.refusal(lab.resume({ plan }))).toMatchObject({ remedy: `tenure plan refresh ${plan}` });
 });
 
-test("a confirmation that names its step cannot confirm the next one", async () => {
+test("a repeated confirmation cannot confirm the next step", async () => {
   await site.imported(["k1", "k2"]);
   const plan = await lab.untilPause(onEach(["k1", "k2"], CONFIRM, mtu()));
   expect(commandsOf(plan)).toEqual(["continue P --step k1:1"]);
@@ -168,7 +168,17 @@ test("a confirmation that names its step cannot confirm the next one", async () 
   await lab.paused(plan);
   const { text } = await lab.tenure(`plan continue ${plan.plan} --step k1:1`);
   expect(text).toContain("waits for the confirmation of step k2:1");
+  expect((await lab.tenure(`plan continue ${plan.plan}`)).text).toContain(`continue ${plan.plan} --step k2:1`);
   expect(await lab.resume(plan, { step: "k2:1" })).toMatchObject({ state: "applied" });
+});
+
+test("the command that continues a stopped procedure confirms nothing when it is repeated", async () => {
+  await site.imported(["repeated"]);
+  const plan = await lab.cancel(await lab.untilPause({ steps: [mtu("repeated"), CONFIRM] }));
+  await lab.ok(`plan continue ${plan.plan} --no-wait`);
+  await lab.paused(plan);
+  expect((await lab.tenure(`plan continue ${plan.plan}`)).text).toContain("Nothing was confirmed");
+  expect(await lab.resume(plan)).toMatchObject({ state: "applied" });
 });
 
 test("a change is not sent while the drain of another device is gone or cannot be read", async () => {

@@ -65,8 +65,9 @@ export function procedureLab(site: Site) {
     await site.approve(plan);
     return paused(plan);
   };
-  const resume = async ({ plan }: { readonly plan: string }, body = {}): Promise<PlanDetail> => {
-    await site.api.post(`/plans/${plan}/continue`, body);
+  const resume = async ({ plan }: { readonly plan: string }, body?: object): Promise<PlanDetail> => {
+    const { procedure } = await site.api.get<PlanProgressView>(`/plans/${plan}/progress`);
+    await site.api.post(`/plans/${plan}/continue`, body ?? { step: procedure?.confirmation });
     return site.waitForPlan(plan);
   };
   const cancel = async ({ plan }: { readonly plan: string }): Promise<PlanDetail> => {

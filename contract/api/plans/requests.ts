@@ -64,7 +64,9 @@ export const continueRequest = z.strictObject({
     .min(1)
     .max(300)
     .optional()
-    .describe("Refuse unless this step waits for a confirmation: the `confirmation` of the procedure's status."),
+    .describe(
+      "Refuse unless this step waits for a confirmation: the `confirmation` of the procedure's status. Once the procedure was continued, a confirmation needs it.",
+    ),
 });
 
 const comment = z.string().max(4000).optional();

@@ -27,7 +27,14 @@ import {
   directionRefusal,
   undoneRefusal,
 } from "./run/open-procedure.ts";
-import { type ProcedureRun, hasChangedNetwork, readRun, taskText, isRunning } from "./run/procedure-run.ts";
+import {
+  type ProcedureRun,
+  hasChangedNetwork,
+  presentSteps,
+  readRun,
+  taskText,
+  isRunning,
+} from "./run/procedure-run.ts";
 import { nextTask, progressLock, saveProgress } from "./run/progress.ts";
 import { awaitsUndrain } from "./run/stop.ts";
 
@@ -63,8 +70,21 @@ async function confirmStep(
   const refusal = await whyNotContinue(store, view, continuation);
   if (refusal !== undefined) throw conflict(refusal.code, refusal.message, refusal.remedy);
   if (run === undefined || !awaitsConfirmation(run)) return undefined;
+  if (step === undefined && continuation.back !== true) refuseRepetition(run);
   await saveProgress(store, plan, continuation.back ? continued(run, continuation) : nextTask(run.progress));
   return `${continuation.back ? "Going back from" : "Confirmed"} ${taskText(run)}`;
+}
+
+/** After any earlier `plan continue`, one that names no step may be its repetition. */
+function refuseRepetition(run: ProcedureRun): void {
+  const { terms, progress } = run;
+  const passed = [
+    ...terms.rounds.slice(0, progress.round).flatMap(({ steps }) => steps),
+    ...presentSteps(run).slice(0, progress.reached),
+  ];
+  if (progress.retry === undefined && !passed.some(({ kind }) => kind === "confirm")) return;
+  const message = `plan ${run.view.plan.plan} was continued before, and now waits at ${taskText(run)}. Nothing was confirmed`;
+  throw conflict("wrong-state", message, `when that step is done: ${continueCommand(run)}`);
 }
 
 function refuseOtherStep(run: ProcedureRun, step: string): void {

@@ -198,9 +198,10 @@ export class ProcedureWeek {
     const procedure = open.at(-1 - (pick % open.length));
     if (procedure === undefined) return undefined;
     const { plan } = procedure;
-    const { next = [] } = await this.#product.api.get<PlanDetail>(`/plans/${plan}`);
+    const { next = [], procedure: status } = await this.#product.api.get<PlanDetail>(`/plans/${plan}`);
     const [verb, body, flag] = kind === "back" ? ["continue", { back: true }, " --back"] : [kind, {}, ""];
-    const refusal = await this.#post({ plan, verb, body });
+    const step = kind === "continue" ? status?.confirmation : undefined;
+    const refusal = await this.#post({ plan, verb, body: { ...body, step } });
     const isOffered = next.some(({ command }) => command === `tenure plan ${verb} ${plan}${flag}`);
     expectNone(isOffered && refusal !== undefined && [`procedure law 7: it offers ${kind}, but refuses it`]);
     if (refusal !== undefined) return refusal;
