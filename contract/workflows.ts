@@ -78,7 +78,14 @@ export type Submission = SubmissionContent & {
 
 type SubmissionContent =
   /** Digest of a SubmissionDocument. With `adopt`, it is refused if a device would change. */
-  | { readonly kind: "put"; readonly document: string; readonly adopt?: true; readonly commit?: PutCommit | undefined }
+  | {
+      readonly kind: "put";
+      readonly document: string;
+      readonly adopt?: true;
+      readonly commit?: PutCommit | undefined;
+      /** Its files come from a directory of unknown age. It is refused if it may undo a commit. */
+      readonly isUncommitted?: true;
+    }
   /** With `keep`, the service's configuration stays. */
   | { readonly kind: "remove"; readonly service: string; readonly keep?: true }
   | { readonly kind: "remove-definition"; readonly definition: string }

@@ -29,7 +29,8 @@ export function requestFor(ask: Ask): readonly [string, object] {
         ...Object.entries(documents).map((each) => documentFor(...each)),
       ];
       const ancestors = Array.from({ length: commit ?? 0 }, (_, index) => commitId(index));
-      const whole = directory === undefined ? {} : { directories: [directory], prune: true };
+      // The model has one checkout, which is never behind.
+      const whole = directory === undefined ? {} : { directories: [directory], prune: true, allowDiverged: !commit };
       return [
         "/services",
         { files: filesOf(all, directory), ...whole, repair, commit: commit && { id: commitId(commit), ancestors } },

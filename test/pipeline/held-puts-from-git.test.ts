@@ -230,7 +230,7 @@ test("a service that a single file created is pruned once Git has deleted the fi
   expect(mtus()).toEqual(["2000", undefined]);
   expect(await origin()).toMatchObject({ state: "up-to-date" });
 
-  await site.apply(await site.planOf(await post({ files })));
+  await site.apply(await site.planOf(await post({ files, allowDiverged: true })));
   const kept = await putDirectory(4, [2000]);
   expect(kept.operations).toBe(0);
   expect(await shown(kept)).toMatch(/--prune keeps.*created2/u);
@@ -369,11 +369,40 @@ test("a file from an older checkout does not replace a newer definition", async 
   expect((await site.submitted(await put(1, true))).kind).not.toBe("failed");
 });
 
+test("files without a commit do not undo what a commit has put", async () => {
+  const { post, file, putDirectory, idOf, mtus } = await repository("stale");
+  const whole = (...files: object[]) => ({ files, directories: ["stale"], prune: true });
+  const refusal = async (body: object) => JSON.stringify(failureOf(await site.submitted(await post(body))));
+  const first = file("stale1", 2000);
+  expect(await refusal(whole(first))).toMatch(/remove service stale2.*--commit HEAD/u);
+  await site.apply(await putDirectory(1, [3000]));
+  expect(await refusal({ files: [first] })).toContain(`undo commit ${idOf(1).slice(0, 12)}: it would change service`);
+  const old = whole(first, file("stale2", 2000));
+  expect(await refusal({ ...old, mode: "record" })).toContain("change service stale1, restore service stale2");
+  const template = { ...first, text: file("stale1", 3000).text.replace("params.mtu", "params.mtu + 1") };
+  expect(await refusal(whole(template))).toContain("it would change definition stale1");
+
+  expect(await site.planOf(await post(whole(file("stale1", 3000))))).toMatchObject({ operations: 0 });
+  expect((await site.submitted(await post({ ...old, mode: "preview" }))).kind).toBe("compiled");
+  await site.apply(await site.planOf(await post({ ...old, allowDiverged: true })));
+  expect(mtus()).toEqual(["2000", "2000"]);
+});
+
+test("a service that no commit has changed can be edited without one", async () => {
+  const { post, file, commit } = await repository("early");
+  await site.imported(["adopted"]);
+  const put = async (mtu: number, more = {}) =>
+    site.planOf(await post({ files: [file("adopted", mtu, "net")], directories: ["net"], ...more }));
+  await site.apply(await put(2000));
+  await put(2000, { commit: commit(1) });
+  expect(await put(3000)).toMatchObject({ operations: 1 });
+});
+
 test("a single file that has the held change is advised to leave it out", async () => {
   const { putDirectory, putSecond } = await repository("copy");
   await approve(await putDirectory(1, [2000, 9000]), HOLD);
   const { message } = await site.refusal(approve(await site.planOf(await putSecond(2, 9000))));
-  expect(message).toMatch(/undo the scheduled change in the copy, and run: tenure service put COPY/u);
+  expect(message).toMatch(/undo the scheduled change in the copy, and run: tenure service put COPY --allow-diverged/u);
 });
 
 test("a Git revert ends the hold, but a commit that only omits the operations does not", async () => {

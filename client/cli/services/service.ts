@@ -26,7 +26,6 @@ import { type DirectoryOptions, hasDirectory, readServiceFiles } from "./service
 import { reportWarnings } from "../offline/findings.ts";
 import { outdatedText } from "./outdated-text.ts";
 import { addServiceLifecycle } from "./service-lifecycle.ts";
-import { usageError } from "../../cli-error.ts";
 import { namedCommit } from "../ci/named-commit.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
 import { definitionText, serviceText, statusText } from "./service-text.ts";
@@ -66,14 +65,11 @@ export function addService(program: Command, cli: CliRun): void {
         "--commit <revision>",
         "the Git commit of the files, e.g. HEAD; it must descend from the last applied one",
       ),
-      ...optionGroup("Override", [
-        option("--allow-diverged", "accept a commit that does not descend from the last applied one"),
-      ]),
+      ...optionGroup("Override", [option("--allow-diverged", "accept files that may lack the last applied commit")]),
       ...changeFlags(),
     ],
     run: async ({ session, args, options }) => {
       const { commit, allowDiverged } = options;
-      if (allowDiverged && commit === undefined) throw usageError("--allow-diverged needs --commit");
       // The server gives the same code for a request that is too large.
       const reading = { ...options, limitCode: "bad-request" };
       const read = { ...(await changeOptions(options)), ...(await readServiceFiles(args, reading, session)) };

@@ -42,10 +42,7 @@ export const checkout = z.strictObject({
 });
 export type Checkout = Output<typeof checkout>;
 
-export const allowDiverged = z
-  .boolean()
-  .optional()
-  .describe("Accept a commit that does not descend from the last applied one.");
+export const allowDiverged = z.boolean().optional().describe("Accept files that may lack the last applied commit.");
 
 export const originView = z
   .object({ origin: z.string(), commit: z.string(), revision: z.int() })

@@ -10,7 +10,7 @@ import { type InstanceInputs, writtenOnRemove } from "../../../services/instance
 import { POOL_PREFIX } from "../../../services/pools/extent.ts";
 import { type Spellings, spellingEntries } from "../../../services/documents/parameter-spellings.ts";
 
-type StoredDocument = Pick<ServiceState, "definition" | "parameters" | "targets" | "details">;
+export type StoredDocument = Pick<ServiceState, "definition" | "parameters" | "targets" | "details">;
 
 /** `ids` has the devices by name. */
 export function filedService(

@@ -8,8 +8,7 @@ import { type RequestError, conflict } from "../../base/request-error.ts";
 import { appliedTo } from "../../base/stored/origins.ts";
 import { fileCommits } from "./file-commits.ts";
 import type { NamedCommit } from "../../base/forges/repositories.ts";
-
-type CommitDiagnosticCode = "commit-missing";
+import type { CommitDiagnosticCode } from "./uncommitted-put.ts";
 
 export interface PutContent extends DocumentNames {
   readonly directories: readonly string[];
@@ -51,7 +50,7 @@ export function shallowClone(question: string): RequestError {
   );
 }
 
-/** A put without a commit cannot be checked. */
+/** For a put without a commit that `refuseUncommitted` does not check. */
 export async function uncheckedWarnings(store: GraphStore, content: PutContent): Promise<readonly Diagnostic[]> {
   const origins = [...content.directories, ...(await trackedOrigins(store, content.services))];
   return appliedTo(store, origins).map(({ origin, commit }) => ({

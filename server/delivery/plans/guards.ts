@@ -9,6 +9,7 @@ import type { GraphStore } from "../../../graph/store.ts";
 import type { CompiledSubmission } from "../../inventory/compile-context.ts";
 import { commitOf, commitStaleness } from "../../base/stored/origins.ts";
 import { refuseDiverged } from "../commits/diverged.ts";
+import { refuseUncommitted } from "../commits/uncommitted-put.ts";
 import { supersededReasons } from "../commits/superseded.ts";
 import { complianceStaleness, unversionedInputs, withCompliance } from "../../intent/compliance/plan-gate.ts";
 import { refuseOutOfScope, refuseWitnessesOutOfScope } from "../scopes/proposal-scope.ts";
@@ -119,7 +120,10 @@ const GUARDS: Readonly<Record<string, Guard>> = {
   },
   imports: { deviceStaleBecause: failedImport },
   commits: {
-    refuse: ({ store }, change, request) => refuseDiverged(store, commitOf(request?.submission), change),
+    refuse: ({ store }, change, request) =>
+      request?.submission.kind === "put" && request.submission.isUncommitted === true
+        ? refuseUncommitted(store, change)
+        : refuseDiverged(store, commitOf(request?.submission), change),
     staleBecause: ({ store }, { commit }) => commitStaleness(store, commit),
   },
   superseded: { staleBecause: ({ store }, { plan }) => supersededReasons(store, plan?.record.plan) },

@@ -24,14 +24,14 @@ import type { Diagnostic } from "../../../model/diagnostic.ts";
 
 export function putServices(
   context: ChangeContext & Partial<Pick<RequestContext, "repositories">>,
-  { commit, allowDiverged, ...request }: PutServicesRequest,
+  { commit, ...request }: PutServicesRequest,
   actor: string,
 ): Promise<StartedSubmission> {
-  const named = commit && { ...localCommit(context.repositories ?? [], commit), allowDiverged };
+  const named = commit && { ...localCommit(context.repositories ?? [], commit), allowDiverged: request.allowDiverged };
   return startPut(context, request, { actor, commit: named });
 }
 
-export type PutRequest = Omit<PutServicesRequest, "commit" | "allowDiverged">;
+export type PutRequest = Omit<PutServicesRequest, "commit">;
 
 export async function startPut(
   context: ChangeContext,
@@ -46,7 +46,19 @@ export async function startPut(
 /** Syntax errors are reported at once, before anything is stored. */
 export async function storePut(
   context: ChangeContext,
-  { files, directories, prune, skipped, expect, fromForm, adopt, allTargets, repair, ...change }: PutRequest,
+  {
+    files,
+    directories,
+    prune,
+    skipped,
+    expect,
+    fromForm,
+    adopt,
+    allTargets,
+    repair,
+    allowDiverged,
+    ...change
+  }: PutRequest,
   named: NamedCommit | undefined,
 ): Promise<Pick<ChangeRequest, "change"> & { readonly submission: Submission; readonly warnings: Diagnostic[] }> {
   const read = refusePlaceholders(await readFiles(context.caches, files));
@@ -71,12 +83,21 @@ export async function storePut(
     definitions: read.value.definitions.map(({ name }) => name),
   };
   const commit = named && (await putCommit(context.store, named, content));
-  const warnings = [...read.warnings, ...(named ? [] : await uncheckedWarnings(context.store, content))];
+  // A form, an agent or a script edits the stored document. A preview must work before the files are committed.
+  const isFromDirectory = directories !== undefined || files.some(({ directory }) => directory !== undefined);
+  const isUncommitted = !named && isFromDirectory && allowDiverged !== true && change.mode !== "preview";
+  const unchecked = named || isUncommitted ? [] : await uncheckedWarnings(context.store, content);
   const document = await storeSubmission(context, submission);
   return {
-    submission: { kind: "put", document, ...(adopt === true && { adopt }), ...(commit && { commit }) },
+    submission: {
+      kind: "put",
+      document,
+      ...(adopt === true && { adopt }),
+      ...(commit && { commit }),
+      ...(isUncommitted && { isUncommitted }),
+    },
     change,
-    warnings,
+    warnings: [...read.warnings, ...unchecked],
   };
 }
 

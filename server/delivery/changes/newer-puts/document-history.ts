@@ -4,6 +4,7 @@ import type { GraphStore } from "../../../../graph/store.ts";
 import type { RevisionFacts } from "../../../../plan/documents/revision-facts.ts";
 import type { ServiceState } from "../../../../services/desired-state.ts";
 import { revisionFacts } from "../../../intent/history/revision-facts.ts";
+import type { StoredDocument } from "../../commits/filed-service.ts";
 import { writtenOnRemove } from "../../../../services/instance-details.ts";
 
 export interface DocumentDecision {
@@ -51,14 +52,14 @@ function without(services: readonly ServiceState[], others: readonly ServiceStat
   return services.filter(({ name }) => !names.has(name));
 }
 
-function hasSameDocument(before: ServiceState, after: ServiceState): boolean {
+export function hasSameDocument(before: StoredDocument, after: StoredDocument): boolean {
   // An older release recorded no inputs.
   if (before.details?.inputs === undefined)
     return before.parameters === after.parameters && before.targets.join() === after.targets.join();
   return documentKey(before) === documentKey(after);
 }
 
-function documentKey({ definition, parameters, details }: ServiceState): string | undefined {
+function documentKey({ definition, parameters, details }: StoredDocument): string | undefined {
   const { targets, pinned, description, team } = details?.inputs ?? {};
   const onRemove = writtenOnRemove(details?.inputs);
   const version = pinned && definition.version;

@@ -207,9 +207,11 @@ async function revertAdvice(store: GraphStore, held: PlanView): Promise<string> 
 /** How to send a change without the held one. Empty if no put can. */
 async function ownChangeAdvice(store: GraphStore, held: PlanView, sender: Sender): Promise<string> {
   const own = await plannedPut(store, sender.view?.plan);
-  if (own !== undefined && own.directories === undefined && !own.isRefresh)
-    return ". To send only your change, copy the file, undo the scheduled change in the copy, and run: tenure service put COPY";
   const put = await plannedPut(store, held.plan);
+  if (own !== undefined && own.directories === undefined && !own.isRefresh) {
+    const command = `tenure service put COPY${put?.commit === undefined ? "" : " --allow-diverged"}`;
+    return `. To send only your change, copy the file, undo the scheduled change in the copy, and run: ${command}`;
+  }
   if (put?.directories === undefined) return "";
   const option = put.commit === undefined ? "" : " --commit HEAD";
   return `. To send only the change of another file, run: tenure service put FILE${option}`;
