@@ -81,6 +81,17 @@ export class Holds {
     return this.sharedBy(plan, devices, certain);
   }
 
+  /** Whether the plan's commit follows a held one and does not leave it out. It may then alter it, and needs a condition too. */
+  mayBeAlteredBy({ ask }: Plan): boolean {
+    if (ask.kind !== "put" || ask.commit === undefined) return false;
+    const { commit, outside = [] } = ask;
+    return this.plans.some(({ ask: held, base, next }) => {
+      if (held.kind !== "put" || (held.commit ?? commit) >= commit) return false;
+      const changed = differing(base.services, next.services);
+      return changed.length === 0 || changed.some((name) => !outside.includes(name));
+    });
+  }
+
   /** The changes of the plan on these devices that another plan holds. */
   sharedBy(plan: Plan, devices: readonly string[] = plan.devices, holders: readonly Plan[] = this.plans): string[] {
     const held = holders.filter((each) => each !== plan).flatMap(({ changes }) => changes);

@@ -60,7 +60,7 @@ export function pauseOf(network: Network, { ask, base, next, writes }: Plan, dev
 
 /** Whether anything could keep the plan from this device. If not, it must be applied. */
 export function hasExcuse(network: Network, plan: Plan, device: string | undefined): boolean {
-  if (network.holds.sharedBy(plan).length > 0) return true;
+  if (network.holds.sharedBy(plan).length > 0 || network.holds.mayBeAlteredBy(plan)) return true;
   const services = [
     ...differing(plan.base.services, plan.next.services),
     ...(plan.ask.kind === "put"

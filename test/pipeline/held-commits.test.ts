@@ -274,6 +274,9 @@ test("a pull request that needs the held change waits, and one that reverts it e
   const rival = await open(definition("size", 4000));
   expect(rival.comment()).toContain(`cancels plan ${plan}`);
   expect(rival.comment()).not.toContain("cannot run as approved");
+  await rival.shows("plan", "failure", `plan ${plan}`);
+  expect(rival.comment()).toContain("Give this change a window too");
+  await (await open(definition("size", 4000), windowAt(3))).shows("plan", "success");
 
   const revert = await open({ ...before, "net/added.yaml": null });
   expect(revert.comment()).toContain(`cancels plan ${plan}`);

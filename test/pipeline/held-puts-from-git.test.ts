@@ -148,7 +148,9 @@ test("a passed commit stays unapplied when a put of a subdirectory takes only so
   const held = await put(1, [9000, 2000, 9000]);
   await approve(held, HOLD);
   await site.apply(await put(2, [9000, 3000, 9000]));
-  await site.apply(await put(3, [9000, 3000, 4000], "part/sub"));
+  const part = await put(3, [9000, 3000, 4000], "part/sub");
+  await approve(part, HOLD);
+  await new DirectoryLab(site, "part").tenure(0, "plan", "apply", part.plan);
   const origin = async () => (await site.status()).origins.find((each) => each.origin === "part");
   expect(await origin()).toMatchObject({ state: "behind", unapplied: [{ plan: held.plan }] });
   expect(await site.refusal(refresh(held))).toMatchObject({ message: expect.stringContaining("is superseded") });
@@ -342,6 +344,22 @@ test("a correcting file or commit names the scheduled plan", async () => {
   expect(await shown(await site.planOf(await putSecond(2, 7000)))).toContain(`tenure plan withdraw ${held.plan}`);
   const correction = await shown(await putDirectory(3, [2000, 8000]));
   expect(correction).toContain(`supersedes plan ${held.plan}, which was approved for the maintenance window from`);
+});
+
+test("a correction of a scheduled commit needs a window or a lift, also within a later commit", async () => {
+  const { putDirectory, mtus } = await repository("altered");
+  const held = await putDirectory(1, [2000, 9000]);
+  await approve(held, SATURDAY);
+  await expectHeldBy(held, await putDirectory(2, [2000, 9100]));
+  const later = await putDirectory(3, [3000, 9100]);
+  await expectHeldBy(held, later);
+  expect(await approve(later, SATURDAY)).toMatchObject({ state: "held" });
+
+  const urgent = await putDirectory(4, [2000, 9200]);
+  await expectHeldBy(later, urgent);
+  await site.api.post(`/plans/${later.plan}/lift`, {});
+  await site.apply(urgent);
+  expect(mtus()).toEqual(["2000", "9200"]);
 });
 
 test("a hotfix advises scheduling the held commit again from HEAD", async () => {

@@ -21,6 +21,7 @@ import {
   unmetHold,
   unmetHolds,
 } from "./holds.ts";
+import { alteredByPlan } from "./altered-holds.ts";
 import { type HoldContext, changesOn, pendingChanges } from "./planned-changes.ts";
 import { type ChangesByDevice, type UnsentChange, firstUnsent } from "./unsent-changes.ts";
 import { plannedPut } from "../../changes/newer-puts/last-files.ts";
@@ -79,13 +80,25 @@ async function reasonsAgainst(
   for (const hold of holds) {
     const isRefreshed = await isAmongReplaced(store, hold.view, refreshed);
     // Preflight, and a further approver, rely on the condition of the recorded approvals.
-    const isTakenOver = isRefreshed && (takesOver(sender.condition, hold) || takesOver(own?.condition, hold));
-    if (hasPrecedence(own, hold) || isTakenOver) continue;
-    const search = firstShared(context, hold, sender);
-    const shared = await (FINAL_PLAN_STATES.has(hold.view.state) ? unlessPruned(search) : search);
-    if (shared !== undefined) reasons.push(await heldReason(context, hold, shared, { sender, isRefreshed }));
+    const hasCondition = takesOver(sender.condition, hold) || takesOver(own?.condition, hold);
+    if (hasPrecedence(own, hold) || (isRefreshed && hasCondition)) continue;
+    const search = reasonAgainst(context, hold, sender, { isRefreshed, hasCondition });
+    const reason = await (FINAL_PLAN_STATES.has(hold.view.state) ? unlessPruned(search) : search);
+    if (reason !== undefined) reasons.push(reason);
   }
   return reasons;
+}
+
+async function reasonAgainst(
+  context: HoldContext & ZoneContext,
+  hold: Hold,
+  sender: Sender,
+  { isRefreshed, hasCondition }: { readonly isRefreshed: boolean; readonly hasCondition: boolean },
+): Promise<Reason | undefined> {
+  const shared = await firstShared(context, hold, sender);
+  if (shared !== undefined) return heldReason(context, hold, shared, { sender, isRefreshed });
+  const { view, devices } = sender;
+  return hasCondition || view === undefined || devices.length === 0 ? undefined : alteredByPlan(context, hold, view);
 }
 
 /** Of two plans that are held for one change, the earlier may send it. */

@@ -37,8 +37,7 @@ export async function supersededHoldWarnings(
     if (hold?.condition === undefined || (await isLifted(store, hold))) continue;
     if ((await isHandedOn(store, hold.view)) || (await wasApplied(store, hold.view))) continue;
     warnings.push(
-      `this plan supersedes plan ${plan}, which was approved for ${heldText(hold.window, timeZone)}. ` +
-        "It does not inherit that condition. To keep it, approve with --at, --until or --hold",
+      `this plan supersedes plan ${plan}, which was approved for ${heldText(hold.window, timeZone)}`,
     );
   }
   return warnings;

@@ -125,8 +125,10 @@ function ownsStatuses({ log }: CiContext, job: CiJob): boolean {
 async function cautionsOf(context: CiContext, draft: Draft): Promise<Cautions> {
   const { job, sections, isEmpty, headerDigest } = draft;
   const holder = await holderOf(context, draft);
-  const blockers = isEmpty ? [] : await previewBlockers(context, { sections });
+  const known = isEmpty ? [] : await previewBlockers(context, { sections });
   const cancelled = await cancelledPlans(context, draft);
+  const unnamed = cancelled.filter(({ plan }) => known.every(({ subject }) => subject?.name !== plan));
+  const blockers = [...known, ...unnamed.flatMap(({ blocker }) => blocker ?? [])];
   const writer = { sections, body: draft.body, blockedBy: blockers, supersedes: cancelled.map(({ plan }) => plan) };
   const spoils = isEmpty ? [] : await staleHoldWarnings(context, writer);
   return {
