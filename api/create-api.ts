@@ -27,6 +27,7 @@ import { addPortRoutes } from "./ports/routes.ts";
 import { addPullRoutes } from "./pulls/routes.ts";
 import { addServiceRoutes } from "./services/routes.ts";
 import type { AuthSettings } from "../runtime/api/auth-settings.ts";
+import { guardGuessedSecrets } from "./identity/guard-guessed-secrets.ts";
 import { guardScopes } from "./identity/guard-scopes.ts";
 import { auditRequests } from "./identity/audit-requests.ts";
 import { answerBadHttp, answerBadUrl } from "./http/malformed-requests.ts";
@@ -134,6 +135,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   gateOnGraph(app, store);
   gateOnLoss(app, store);
   guardScopes(app, context, options);
+  guardGuessedSecrets(app, context);
   gateOnSpace(app, store);
   app.addHook("preSerialization", async ({ caller, params, routeOptions }, { statusCode }, payload) =>
     caller === undefined || statusCode >= 400

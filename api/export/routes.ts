@@ -1,4 +1,5 @@
 import type { FastifyInstance } from "fastify";
+import { recordAcceptedGuess } from "../../server/integrations/agents/guessed-secrets.ts";
 import { expectedText, exportedDevices } from "../../server/operations/export/exported-texts.ts";
 import { findRecorded } from "../../server/inventory/running/versions.ts";
 import type { ServerContext } from "../../server/inventory/server-context.ts";
@@ -10,8 +11,9 @@ export function addExportRoutes(app: FastifyInstance, context: ServerContext): v
   route(app, "GET /v1/running/devices", () => exportedDevices(context));
   route(app, "GET /v1/plans/:plan/expected/:device", ({ params }) => expectedText(context, params.plan, params.device));
   route(app, "POST /v1/devices/:device/accept-guessed-secrets", async ({ params, request, actor }) => {
-    const { name } = await findRecorded(store, params.device);
+    const { id, name } = await findRecorded(store, params.device);
     await auditBeforeReply(request, store.audit, { subject: name });
+    await recordAcceptedGuess(store, id, actor);
     return { actor };
   });
 }

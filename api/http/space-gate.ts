@@ -9,7 +9,7 @@ const MAY_USE_RESERVE: readonly RegExp[] = [
   // Administration. NetBox does not repeat a webhook.
   / \/v1\/(?:history\/prune|backups|service-exports|store\/accept-(?:loss|clock))$/u,
   / \/v1\/(?:session|users|tokens|credentials|policy|webhooks|sources\/:source\/webhook)/u,
-  // They only add to the audit log.
+  // They add to the audit log, and at most one small record to the journal.
   /\/(?:secret-export|accept-guessed-secrets)$/u,
   // They only ask the forge.
   /^POST \/v1\/ci\/(?:check|merges)$/u,

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { createApiClient } from "../../client/api-client.ts";
 import { lockExport } from "../../client/cli/export/export-lock.ts";
 import { VersionStore } from "../../graph/running/version-store.ts";
 import { StoreError } from "../../graph/store-error.ts";
@@ -292,4 +293,23 @@ set / system aaa authentication user a password "$y$hidden"\n`;
   expect(masked).not.toContain("hidden");
   expect(await read(clear)).toBe(await read(lines));
   expect(await cli.ok("load s1 @ --preview", masked)).toContain("No configuration changes");
+});
+
+test("an agent reads a device whose secrets are guessed only once the guess is accepted", async () => {
+  const firewall = await added("guessed", "ntp server 192.0.2.1", "--profile cli-generic");
+  await added("known", "ntp server 192.0.2.1");
+  gainLine(firewall.device.running, "ntp server 192.0.2.4");
+  const { plan } = await cli.plan("plan create --device guessed --direction accept");
+  const agent = createApiClient({ dataFolder: site.folder, agent: "helper", environment: {} });
+  const reads = [
+    () => agent.call("GET /v1/devices/:device/running/config", { params: { device: "guessed" } }),
+    () => agent.call("GET /v1/plans/:plan/review", { params: { plan } }),
+    () => agent.call("GET /v1/search", { query: { text: "ntp" } }),
+    () => agent.call("GET /v1/compliance", { query: { selector: "gue*" } }),
+  ];
+  const query = () => agent.call("GET /v1/query", { query: { selector: "guessed", kind: "NTP" } });
+  for (const read of [...reads, query]) await expect(read()).rejects.toThrow(/an agent cannot read .*guessed/u);
+  await agent.call("GET /v1/search", { query: { text: "ntp", devices: "known" } });
+  await cli.ok(`export ${join(site.folder, "accepted")} --running --devices guessed --accept-guessed-secrets guessed`);
+  for (const read of reads) await read();
 });
