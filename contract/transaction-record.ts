@@ -131,13 +131,19 @@ export interface ReportedFacts extends Partial<DeviceFacts> {
   readonly sessions?: SessionReport;
 }
 
-/** `withheld`: the device has drift that nobody approved, so no save was sent. */
+/** `withheld`: Tenure does not try again, for example because the device has drift that nobody approved. */
 export type SaveResult =
-  | { readonly kind: "saved" }
+  /** `observation`: the digest of the saved read, for a save outside a transaction. */
+  | { readonly kind: "saved"; readonly observation?: string }
   | { readonly kind: "failed" | "withheld" | "disabled" | "unsupported"; readonly message: string };
 
 export interface DeviceProgress extends TransactionDevice, DeviceFacts {
   readonly commitClass: CommitClass;
+  /**
+   * It has the change already, out of band, and may not have saved it. Its only session precedes the decision, so it is
+   * saved only if it is `alone`: another device could still abort the transaction.
+   */
+  readonly savesOnly?: "alone" | "with-others";
   readonly health?: CheckTiming;
   readonly stateTiming?: CheckTiming;
   /** One device keeps those of the whole transaction. */

@@ -59,5 +59,18 @@ export function isKeptDrift(finding: Finding): boolean {
   return (isUnrelatedDrift(finding) && finding.undoes === undefined) || isUndecided(finding);
 }
 
+/** An out-of-band change at a path of the requested change. Unless an operation overwrites it, it becomes desired. */
+export function isAdoptedDrift(finding: Finding): boolean {
+  return finding.kind === "drift" && finding.scope === "touched" && finding.undoes === undefined;
+}
+
+/** Of a change's section: there is nothing to write, because the change was made out of band. */
+export function isAlreadyOnDevice(section: {
+  readonly operations: readonly unknown[];
+  readonly findings: readonly Finding[];
+}): boolean {
+  return section.operations.length === 0 && section.findings.some(isAdoptedDrift);
+}
+
 /** As `undoes` of drift: the device has the value of another plan, which the goal that it is compared with lacks. */
 export const ANOTHER_PLAN = 0;

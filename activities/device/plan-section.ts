@@ -12,7 +12,7 @@ import {
   planSection,
   sectionDocument,
 } from "../../plan/documents/plan-document.ts";
-import { isKeptDrift, isUncompared, isUndecided, uncomparedText } from "../../plan/finding.ts";
+import { isAlreadyOnDevice, isKeptDrift, isUncompared, isUndecided, uncomparedText } from "../../plan/finding.ts";
 import { changeFinding, isNewSecretKey } from "../../plan/device/scope/unmanaged-changes.ts";
 import { compareUnmanaged } from "../../server/inventory/devices/accepted-unmanaged.ts";
 import { instancesAt } from "../../plan/narrow.ts";
@@ -385,9 +385,10 @@ function stateCheckOf({ purpose, options, target }: SectionRequest): PlanOptions
 /** The startup configuration is not read, because many devices cannot show it. So it may lack any drift. */
 function savesDrift(
   { purpose, write, saveMethod, options }: SectionRequest,
-  { operations, findings }: DevicePlan,
+  { operations, findings, accepted }: DevicePlan,
 ): boolean {
-  const saves = purpose === "plan" && operations.length > 0 && write?.saving === "saved" && saveMethod !== "by-commit";
+  const changes = operations.length > 0 || (accepted === undefined && isAlreadyOnDevice({ operations, findings }));
+  const saves = purpose === "plan" && changes && write?.saving === "saved" && saveMethod !== "by-commit";
   // A device test restores the drift that it overwrites.
   return saves && findings.some((each) => isKeptDrift(each) || (options.test !== undefined && each.kind === "drift"));
 }

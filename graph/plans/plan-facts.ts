@@ -1,4 +1,5 @@
 /** Durable facts about a plan that its state does not hold. The stored format has no conditions of plans. */
+import { digestOf } from "../canonical-json.ts";
 import type { ConditionEntry } from "../journal/record.ts";
 
 /**
@@ -6,8 +7,8 @@ import type { ConditionEntry } from "../journal/record.ts";
  * `Missed`: the window of its pull request ended before it was approved. The audit log copies these three.
  * `Stopped`: Tenure does not plan it again. `Cancelled`: a person has given it up. `Interrupted`: its workflow was lost.
  * `OutlastsPause`: its lasting approval outlasts a pause. Earlier releases told the operator that such a device gets nothing.
- * `WaitDropped`: a resource that it left waiting was removed or reverted, and never reached its device.
- * `ReviewedAs`: the digest of the preview that a reviewer of its pull request saw.
+ * `WriteDropped`: desired state has dropped a part that a device lacks: a resource that waited, or a write that was lost.
+ * `ReviewedAs`: of one approver, the digest of the earlier plan or the preview that this person saw.
  */
 export type PlanFact =
   | "Spoiled"
@@ -17,11 +18,11 @@ export type PlanFact =
   | "Cancelled"
   | "Interrupted"
   | "OutlastsPause"
-  | "WaitDropped"
+  | "WriteDropped"
   | "ReviewedAs";
 
-/** Of one device of a plan, which has applied it. `Unsaved`: no save has succeeded since. `RolledBack`: it has lost the change. */
-export type WriteFactType = "Unsaved" | "RolledBack";
+/** Of one device of a plan, which has applied it. `Unsaved`: no save has succeeded since. `Lost`: it has lost the change. */
+export type WriteFactType = "Unsaved" | "Lost";
 
 interface FactStore {
   condition(
@@ -44,6 +45,11 @@ export function planOfSubject(subject: ConditionEntry["subject"]): string | unde
 /** The key of the facts about one device of a plan. */
 export function deviceOfPlan(plan: string, device: string): string {
   return `${plan}/${device}`;
+}
+
+/** The key of the facts about one approver of a plan. A name may have any length and characters. */
+export function approverOfPlan(plan: string, approver: string): string {
+  return `${plan}/${digestOf(approver).slice(0, 32)}`;
 }
 
 /** The message of the fact, if the plan has it. */

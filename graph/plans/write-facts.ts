@@ -18,3 +18,12 @@ export async function writeFacts(store: GraphStore, type: WriteFactType): Promis
     return plan === undefined || device === undefined ? [] : { plan, device, message, since: Date.parse(time) };
   });
 }
+
+/** The plans that have this fact about the device. */
+export async function plansWithFact(
+  store: GraphStore,
+  type: WriteFactType,
+  device: string,
+): Promise<readonly string[]> {
+  return (await writeFacts(store, type)).flatMap((each) => (each.device === device ? each.plan : []));
+}

@@ -38,8 +38,8 @@ export interface PlanFacts {
   readonly superseded?: string | undefined;
   /** An applied plan has reverted it. */
   readonly reverted?: string | undefined;
-  /** A resource that it left waiting was removed or reverted. */
-  readonly waitDropped?: string | undefined;
+  /** Desired state has dropped a part that a device lacks: a resource that waited, or a write that was lost. */
+  readonly writeDropped?: string | undefined;
 }
 
 export interface ChangePlan {
@@ -86,7 +86,7 @@ export interface Change extends PlanChain {
 
 /** A device has applied a plan, and may not keep the change, or lacks a part of it. */
 export interface WriteAtRisk {
-  /** The device has rolled back since its confirm. */
+  /** The device has rolled back since its confirm, or lost the change before a save. */
   readonly isLost?: true;
   readonly plan: string;
   /** Its id. */

@@ -38,7 +38,7 @@ export interface ChangeStatus {
 export function statusOf(change: Change, situation: Situation): ChangeStatus {
   const sent = statusOfSending(change, situation);
   const { atRisk = [] } = change;
-  const [dropped] = change.plans.flatMap(({ facts }) => facts.waitDropped ?? []);
+  const [dropped] = change.plans.flatMap(({ facts }) => facts.writeDropped ?? []);
   if (dropped !== undefined && atRisk.length === 0 && sent.status === "applied")
     return { status: "cancelled", reason: dropped };
   if (atRisk.length === 0 || (sent.status !== "applied" && sent.status !== "pending")) return sent;

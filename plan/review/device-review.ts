@@ -246,11 +246,12 @@ function acceptedChange({ op, path, expected, found, insert, undoes, lines }: Dr
 
 function writeNotes({ operations, impact, write, savesDrift }: PlanSection): readonly Note[] {
   const risks = IMPACT_CLASSES.flatMap((each) => (each in impact ? (RISKS[each]?.text ?? []) : [])).map(risk);
-  if (write === undefined || operations.length === 0) return risks;
+  const saved = savesDrift ? [warning(SAVES_DRIFT, "out-of-band changes are saved")] : [];
+  if (write === undefined || operations.length === 0) return [...risks, ...saved];
   return [
     bookkeeping(note(`Protocol ${write.protocol}, commit class ${write.commitClass}`)),
     ...risks,
     ...writeLimits(write).map(({ text, label }) => ({ ...risk(`${text}.`), limit: label })),
-    ...(savesDrift ? [warning(SAVES_DRIFT, "out-of-band changes are saved")] : []),
+    ...saved,
   ];
 }

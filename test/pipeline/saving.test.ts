@@ -30,6 +30,7 @@ const approve = ({ plan, digest }) => tenure("approve", plan, "--digest", digest
 const changeOf = async ({ plan }) => (await site.plan(plan)).change;
 const eventsOf = ({ plan }) => hook.requests.map(({ event }) => event).filter(({ data }) => data.change === plan);
 const event = (plan, type) => eventually(type, () => eventsOf(plan).find((each) => each.type === type));
+const driftPlan = (device, direction) => json("plan", "create", "--device", device, "--direction", direction);
 const reported = async ({ plan }) => (await json("changes", "--since", "-1h")).rows.find((row) => row.plan === plan);
 
 async function overGnmi(name, settings, initialConfigXml = TWO_PORTS) {
@@ -85,6 +86,105 @@ describe("a change whose save fails", () => {
     const plan = await jumbo("volatile");
     await approve(plan);
     await tenure("device", "set", "volatile", "--no-save");
+    expect(await changeOf(plan)).toMatchObject({ status: "applied" });
+    expect((await site.show("volatile")).attention).toBeUndefined();
+
+    const next = await approve(await json("set", "volatile", mtuPath("eth1"), "1400"));
+    expect(next).toMatchObject({ code: 0, out: expect.not.stringContaining("saving is off") });
+    expect((await site.show("volatile")).attention).toBeUndefined();
+  });
+
+  async function lostInReboot(name) {
+    const [device] = await site.imported([name], WITH_STARTUP);
+    device.setFaults([FULL]);
+    const plan = await jumbo(name);
+    await approve(plan);
+    await device.reboot();
+    return { device, plan };
+  }
+
+  test("is not applied by a later save once a reboot has lost it", async () => {
+    const { device, plan } = await lostInReboot("rebooted");
+    const other = await json("set", "rebooted", mtuPath("eth1"), "1400");
+    device.setFaults([]);
+    expect(await approve(other)).toMatchObject({ code: 0 });
+    expect(await changeOf(plan)).toMatchObject({
+      status: "needs-attention",
+      reason: expect.stringMatching(/lost the change before/u),
+    });
+
+    // It is back, but still not saved.
+    device.setFaults([FULL]);
+    await approve(await driftPlan("rebooted", "enforce"));
+    expect(await changeOf(plan)).toMatchObject({ status: "pending" });
+    expect(eventsOf(plan).map(({ type }) => type)).not.toContain("plan.applied");
+    device.setFaults([]);
+    await tenure("device", "save", "rebooted");
+    expect(await changeOf(plan)).toMatchObject({ status: "applied" });
+  });
+
+  test.for(["accepted", "imported"])("is cancelled once its loss is %s", async (name) => {
+    const { plan } = await lostInReboot(name);
+    if (name === "accepted") await approve(await driftPlan(name, "accept"));
+    else await site.importOf(name);
+    expect(await changeOf(plan)).toMatchObject({
+      status: "cancelled",
+      reason: expect.stringMatching(/did not keep it/u),
+    });
+  });
+
+  test("in a step of a procedure is announced as applied only after the save", async () => {
+    const [device] = await site.imported(["step"], WITH_STARTUP);
+    device.setFaults([FULL]);
+    const plan = await procedureLab(site).create({ steps: [drain("step"), mtu("step"), UNDRAIN] });
+    await approve(plan);
+    const ofProcedure = (type) => eventsOf(plan).find((each) => each.type === type && each.data.plan === plan.plan);
+    await eventually("the end of the procedure", () => ofProcedure("plan.failed"));
+    expect(eventsOf(plan).map(({ type }) => type)).not.toContain("plan.applied");
+    device.setFaults([]);
+    await tenure("device", "save", "step");
+    expect((await eventually("the save", () => ofProcedure("plan.applied"))).data.status).toBe("applied");
+  });
+
+  test("stays open on a device that got it through another plan, until that is saved", async () => {
+    const [, device] = await site.imported(["prompt", "tardy"], WITH_STARTUP);
+    const plan = await jumbo("prompt,tardy", "--policy", "per-device");
+    device.setFaults([{ ...FULL, operation: "edit-config" }]);
+    await approve(plan);
+    expect(await site.plan(plan.plan)).toMatchObject({ state: "partial" });
+    device.setFaults([FULL]);
+    await approve(await driftPlan("tardy", "enforce"));
+    expect(await changeOf(plan)).toMatchObject({
+      status: "pending",
+      reason: expect.stringMatching(/tardy: not saved/u),
+    });
+    device.setFaults([]);
+    await tenure("device", "save", "tardy");
+    expect(await changeOf(plan)).toMatchObject({ status: "applied" });
+  });
+});
+
+describe("a change that is already on the device", () => {
+  const JUMBO = interfaceXml("eth0", "<mtu>9000</mtu>");
+
+  test("is saved, with the drift that its review lists", async () => {
+    const [device] = await site.imported(["typed"], WITH_STARTUP);
+    device.edit(JUMBO);
+    device.edit(interfaceXml("eth1", "<description>trial</description>"));
+    const plan = await jumbo("typed");
+    expect((await tenure("plan", "show", plan.plan)).out).toContain("also saves the out-of-band changes");
+    expect(await approve(plan)).toMatchObject({ code: 0 });
+    expect(device.configXml("startup")).toContain("9000");
+  });
+
+  test("needs a save of its own if another device could have aborted it", async () => {
+    const [device] = await site.imported(["ahead", "behind"], WITH_STARTUP);
+    const [lasting] = await site.imported(["committing"], { offer: { startup: "none" } });
+    for (const each of [device, lasting]) each.edit(JUMBO);
+    const plan = await jumbo("ahead,behind,committing");
+    expect(await approve(plan)).toMatchObject({ code: 1, out: expect.stringContaining("tenure device save ahead") });
+    expect(device.configXml("startup")).not.toContain("9000");
+    expect(await tenure("device", "save", "ahead")).toMatchObject({ code: 0 });
     expect(await changeOf(plan)).toMatchObject({ status: "applied" });
   });
 });
@@ -148,6 +248,46 @@ describe("drift", () => {
     expect(device.configXml("startup")).toContain("9000");
   });
 
+  test("is not covered by an approval of the plan before it", async () => {
+    const [device] = await site.imported(["unseen"], WITH_STARTUP);
+    const first = await jumbo("unseen");
+    drift(device, "trial");
+    const { plan } = await json("plan", "refresh", first.plan);
+    await site.api.post(`/plans/${plan}/approve`, { digest: first.digest, change: true });
+    await settled({ plan }, "needs-attention");
+    expect(device.configXml("running")).toContain("9000");
+    expect(device.configXml("startup")).not.toContain("trial");
+  });
+
+  test("in an unmanaged node is covered only with the content that was reviewed", async () => {
+    const text = `module box { namespace "urn:box"; prefix b; container box {
+      leaf place { type string; } leaf owner { type string; }
+      list mirror { key url; leaf url { type string; } leaf rank { type uint8; } } } }`;
+    const ranked = (rank) =>
+      `<box xmlns="urn:box"><owner>ops</owner><mirror><url>ftp://ops:secret@example.net</url><rank>${rank}</rank></mirror></box>`;
+    const options = { ...WITH_STARTUP, modules: [{ name: "box.yang", text }], initialConfigXml: ranked(1) };
+    const [device] = await site.imported(["boxed"], options);
+    device.edit(ranked(2));
+    const first = await json("set", "boxed", "/box:box/place", "attic");
+    device.edit(ranked(3));
+    const { plan } = await json("plan", "refresh", first.plan);
+    await site.api.post(`/plans/${plan}/approve`, { digest: first.digest, change: true });
+    await settled({ plan }, "needs-attention");
+    expect(device.configXml("running")).toContain("attic");
+    expect(device.configXml("startup")).toContain("<rank>1</rank>");
+  });
+
+  test("is not a change that Tenure has yet to send", async () => {
+    const [, device] = await site.imported(["sent", "unsent"], WITH_STARTUP);
+    const plan = await jumbo("sent,unsent", "--policy", "per-device");
+    device.setFaults([{ ...FULL, operation: "edit-config" }]);
+    await approve(plan);
+    expect(device.configXml("running")).not.toContain("9000");
+    expect(await tenure("device", "save", "unsent")).toMatchObject({ code: 0 });
+    device.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
+    expect(await tenure("device", "save", "unsent")).toMatchObject({ code: 1 });
+  });
+
   test("that appears before a retry is not saved by it", async () => {
     const [device] = await site.imported(["retried"], WITH_STARTUP);
     device.setFaults([FULL]);
@@ -193,12 +333,16 @@ describe("a device without a way to save", () => {
     const device = await overGnmi("unstated", { save: undefined });
     const refused = { code: 1, err: expect.stringContaining("tenure device set unstated --no-save") };
     expect(await tenure("set", "unstated", mtuPath(), "9000")).toMatchObject(refused);
+    device.edit(interfaceXml("eth1", "<mtu>1400</mtu>"));
+    expect(await tenure("set", "unstated", mtuPath("eth1"), "1400")).toMatchObject(refused);
     await site.imported(["beside"]);
     await device.setNetwork("unreachable");
     expect(await tenure("set", "unstated,beside", mtuPath(), "9000", "--policy", "per-device")).toMatchObject(refused);
     await device.setNetwork("reachable");
     await tenure("device", "set", "unstated", "--no-save");
-    expect(await approve(await jumbo("unstated"))).toMatchObject({ code: 0 });
+    const applied = await approve(await jumbo("unstated"));
+    expect(applied).toMatchObject({ code: 0, out: expect.not.stringContaining("no save method") });
+    expect((await site.show("unstated")).attention).toBeUndefined();
   });
 
   test("still gets an open change, also when that is planned again", async () => {
@@ -238,4 +382,27 @@ test("a change needs attention while a device that ignored its confirm lacks it"
 
   await approve(await json("plan", "create", "--device", "deaf", "--direction", "enforce"));
   expect(await statuses()).toEqual(["applied", "applied", "applied"]);
+});
+
+test("a device is read after the timer of a change that can affect traffic, and not after an inert one", async () => {
+  const own = await startSite({ config: { drift: { every: "24h" } } });
+  onTestFinished(() => own.stop());
+  const [inert, checked] = await own.imported(["inert", "checked"]);
+  const run = async (...argv) => JSON.parse((await runInProcess([...argv, "--json"], { TENURE_HOME: own.folder })).out);
+  await own.apply(await run("set", "inert", mtuPath().replace(/mtu$/u, "description"), "uplink"));
+  const { plan } = await own.apply(await run("set", "checked", mtuPath(), "9000"));
+  checked.edit(`<interfaces xmlns="urn:tenure:demo:interfaces"><interface><name>eth0</name>
+    <mtu xmlns:nc="urn:ietf:params:xml:ns:netconf:base:1.0" nc:operation="delete"/></interface></interfaces>`);
+  inert.clearRpcs();
+
+  const ROUND_MS = 2 * 3_600_000;
+  const realNow = performance.now.bind(performance);
+  const clock = vi.spyOn(performance, "now").mockImplementation(() => realNow() + ROUND_MS);
+  shiftClock(ROUND_MS);
+  onTestFinished(() => {
+    clock.mockRestore();
+    shiftClock(0);
+  });
+  await own.planWhen(plan, ({ change }) => change.status === "needs-attention");
+  expect(inert.rpcs()).toEqual([]);
 });

@@ -12,6 +12,8 @@ export interface WaitScript {
   readonly openings?: (Closed | Ended | "open")[];
   readonly schedule?: Partial<RolloutSchedule>;
   readonly comparedAgain?: readonly string[];
+  /** Called at each comparison after an undo. The lost state never returns. */
+  readonly onUndone?: () => void;
 }
 
 export function closedFor(waitMs: number): Closed {
@@ -23,6 +25,7 @@ export function waitActivities(
   { scheduleRollout }: Pick<GraphActivities, "scheduleRollout">,
 ): CalendarActivities & StateControl & Pick<GraphActivities, "scheduleRollout"> {
   const nextOpening = (plan: string): Closed | Ended | "open" => scripts.get(plan)?.openings?.shift() ?? "open";
+  const undoneScript = (transaction: string) => scripts.get(transaction.replace(/\/.*/u, ""))?.onUndone;
   return {
     async planOpening({ plan }) {
       const answer = nextOpening(plan);
@@ -39,5 +42,10 @@ export function waitActivities(
     compareWitnesses: async () => ({}),
     devicesToCompareAgain: async ({ plan }) => scripts.get(plan)?.comparedAgain ?? [],
     compareAgain: async () => ({}),
+    devicesWithLosses: async ({ transaction }) => (undoneScript(transaction) === undefined ? [] : ["peer"]),
+    async compareUndone({ transaction }) {
+      undoneScript(transaction)?.();
+      return { isBack: false };
+    },
   };
 }

@@ -12,6 +12,7 @@ import { appendAll, readPage, workOnPage } from "../fleet/pages.ts";
 import { keywordList } from "../keyword-list.ts";
 import { uncancellable } from "../uncancellable.ts";
 import {
+  CANCELLED_PLAN,
   type RolloutState,
   cancelRollout,
   isStopped,
@@ -128,7 +129,7 @@ async function applyToDevice(state: RolloutState, target: RolloutDevice): Promis
   state.running.delete(transaction);
   noteComparisons(state, transaction);
   countResult(state, target, result, transaction.runs[0]?.lastFailure);
-  if (transaction.awaitsReturn) await awaitReturn(transaction);
+  if (transaction.awaitsReturn) await awaitReturn(transaction, () => state.stop === CANCELLED_PLAN);
 }
 
 /** `--wait-for-devices`. A batch waits for its devices; in a plan without batches they go last. False: not now. */

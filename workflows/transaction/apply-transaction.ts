@@ -48,7 +48,7 @@ export async function applyTransaction({
   });
   const run = async (): Promise<ApplyTransactionResult> => {
     const result = await runTransaction(state, input);
-    if (state.awaitsReturn) await awaitReturn(state);
+    if (state.awaitsReturn) await awaitReturn(state, () => state.abort === CANCELLED);
     return result;
   };
   return uncancellable(() => run().finally(() => state.display.close()), cancel);
@@ -97,7 +97,9 @@ export async function runTransaction(
       kind: "aborted",
       reason: "not every device was verified in time; raise transaction.confirmWindow",
     };
-  const { result } = await carryOut(state, decided, timing.reserveMs);
+  const { result, recoverable } = await carryOut(state, decided, timing.reserveMs);
+  // Recovery starts only when this workflow has ended, and an unresolved device may still hold the change.
+  if (recoverable) state.awaitsReturn = false;
   return test === undefined ? result : test.finish(result);
 }
 

@@ -7,22 +7,26 @@ import { workflowNow } from "../clock.ts";
 import { named } from "../display/ui-text.ts";
 import { isHistoryFull } from "../fleet/history-limit.ts";
 import { deviceState } from "../read/device-state.ts";
-import { CANCELLED, type TransactionState } from "./transaction-state.ts";
+import type { TransactionState } from "./transaction-state.ts";
 
 const READ_MS = 30_000;
 const LONGEST_PAUSE_MS = 8_000;
 
 /** It ends with the check's settling time. Never throws, because the transaction has ended. */
-export async function awaitReturn(state: TransactionState): Promise<void> {
+export async function awaitReturn(state: TransactionState, isCancelled: () => boolean): Promise<void> {
   const { runs } = state;
   const { settleSeconds } = longestTiming(runs.flatMap(({ stateTiming }) => stateTiming ?? []));
   const prefixes = runs.flatMap(({ statePrefixes = [] }) => statePrefixes);
-  await compareUntil(state, workflowNow() + settleSeconds * 1000, prefixes).catch(() => undefined);
+  await compareUntil(state, workflowNow() + settleSeconds * 1000, prefixes, isCancelled).catch(() => undefined);
 }
 
-async function compareUntil(state: TransactionState, until: number, prefixes: readonly string[]): Promise<void> {
+async function compareUntil(
+  state: TransactionState,
+  until: number,
+  prefixes: readonly string[],
+  isCancelled: () => boolean,
+): Promise<void> {
   const { transaction } = state.input;
-  const isCancelled = (): boolean => state.abort === CANCELLED;
   const job = { query: { tables: true, prefixes }, limitMs: READ_MS } as const;
   const devices = await stateControl.devicesWithLosses({ transaction });
   for (let round = 0; devices.length > 0; round += 1) {

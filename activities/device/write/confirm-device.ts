@@ -14,7 +14,7 @@ import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { verdictOn } from "./evidence.ts";
 import { finish, keepPending } from "./outcome.ts";
 import { lockShowsNonePending, sendConfirm } from "./pending-commit.ts";
-import { saveAfterChange } from "./save.ts";
+import { saveAfterChange, warnIfUnsaved } from "./save.ts";
 import { StepError } from "./step-error.ts";
 import { compensateAndFinish } from "./undo-device.ts";
 import { type WriteSession, tryLocks, withWriteSession } from "./write-session.ts";
@@ -76,7 +76,7 @@ async function finishApplied(session: WriteSession, running: Snapshot, verdict: 
   }
   if (attempt.progress.login === "before")
     attempt.warn("the next credentials no longer work, so Tenure keeps the earlier ones");
-  if (saving.kind !== "saved") attempt.warn(saving.message);
+  warnIfUnsaved(attempt, saving);
   await attempt.report({ state: "confirmed", saving });
   const shown = learnedFromWrite(attempt.base, running.tree);
   const lesson = attempt.progress.secretsUnconfirmed === true ? withoutAcknowledgement(attempt.base, shown) : shown;

@@ -8,10 +8,17 @@ import { refuseOtherModules } from "../device-documents.ts";
 import { checkStaged, discardOwn, discardingOnError, foreignEdits, stage } from "./candidate.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { refuseNewSessionRisk } from "./session-check.ts";
-import { unmanagedChanges } from "../../../plan/device/scope/unmanaged-changes.ts";
-import { readFingerprints } from "../../../server/inventory/devices/accepted-unmanaged.ts";
+import { hasOtherUnmanaged } from "./other-unmanaged.ts";
+import { saveWithoutWrite } from "./save.ts";
 import { StepError } from "./step-error.ts";
-import { type WriteSession, lockTargets, tryLocks, withReadSession, withWriteSession } from "./write-session.ts";
+import {
+  type ReadSession,
+  type WriteSession,
+  lockTargets,
+  tryLocks,
+  withReadSession,
+  withWriteSession,
+} from "./write-session.ts";
 import { fewReasons, reasonsLine } from "../../../plan/review/reason.ts";
 
 export function preflight(attempt: DeviceAttempt): Promise<void> {
@@ -19,12 +26,19 @@ export function preflight(attempt: DeviceAttempt): Promise<void> {
     return withWriteSession(attempt, (session) =>
       withStagedChange(session, () => discardOwn(session, { rehearsed: true })),
     );
-  return withReadSession(attempt, async ({ connection, readRunning }) => {
-    refuseOtherModules(attempt.device, connection);
-    const running = await readRunning();
-    await refuseStale(attempt, running);
-    await attempt.report({ seen: await attempt.keep(running) });
+  if (attempt.progress.savesOnly !== undefined)
+    return withWriteSession(attempt, async (session) => saveWithoutWrite(session, await readUnchanged(session)));
+  return withReadSession(attempt, async (session) => {
+    await readUnchanged(session);
   });
+}
+
+async function readUnchanged({ attempt, connection, readRunning }: ReadSession): Promise<Snapshot> {
+  refuseOtherModules(attempt.device, connection);
+  const running = await readRunning();
+  await refuseStale(attempt, running);
+  await attempt.report({ seen: await attempt.keep(running) });
+  return running;
 }
 
 /** Locks the device, refuses a stale plan, stages the change, and calls `next` while the locks are held. */
@@ -128,13 +142,4 @@ async function rebase(attempt: DeviceAttempt, running: Snapshot): Promise<void> 
   if (!hasChanged && !(await hasOtherUnmanaged(attempt, running))) return;
   await attempt.report({ before: await attempt.keep(running) });
   if (hasChanged) attempt.base = rebased(approved, running.tree);
-}
-
-export async function hasOtherUnmanaged(
-  { approved, device, services }: DeviceAttempt,
-  { read }: Snapshot,
-): Promise<boolean> {
-  const { documents } = services;
-  const planned = await readFingerprints((digest) => documents.get(digest), approved.plannedScope);
-  return unmanagedChanges(planned, await documents.unmanagedFingerprints(device, approved.profile, read)).length > 0;
 }

@@ -4,14 +4,14 @@ import type { DeviceLock, SaveQuestion, SaveRequest } from "../../../contract/ac
 import type { DeviceReference } from "../../../contract/device-reference.ts";
 import type { SaveResult } from "../../../contract/transaction-record.ts";
 import { verifyExpected } from "../../../plan/apply/verify-change.ts";
-import { isSavingEnabled } from "../../../plan/device/profile/write-rules.ts";
+import { isSaveWaived, isSavingEnabled } from "../../../plan/device/profile/write-rules.ts";
 import { isKeptDrift } from "../../../plan/finding.ts";
 import { isProviderError } from "../../../providers/error.ts";
 import { type Saving, type WriteReply, writerOf } from "../../../providers/write.ts";
 import { withDevice, withOverrides } from "../device-session.ts";
 import { type DeviceAttempt, type Snapshot, type WriteServices, errorText } from "./device-attempt.ts";
 import { freshAnswer } from "./fresh-answer.ts";
-import { hasOtherUnmanaged } from "./preflight.ts";
+import { hasOtherUnmanaged } from "./other-unmanaged.ts";
 import type { WriteSession } from "./write-session.ts";
 
 const NOT_SAVED = "not saved, the change will not survive a reboot";
@@ -46,6 +46,27 @@ export async function saveAfterChange(
   );
 }
 
+/** For a device that has the change already. No retry follows, so a failure needs a person at once. */
+export async function saveWithoutWrite(session: WriteSession, running: Snapshot): Promise<void> {
+  const { attempt, writer } = session;
+  if (writer.saving.method === "by-commit") return;
+  let saving: SaveResult = {
+    kind: "withheld",
+    message: `not saved: the change was made on the device out of band, and a reboot may lose it. Run: tenure device save ${attempt.device.name}`,
+  };
+  if (attempt.progress.savesOnly === "alone") {
+    await attempt.fence("save");
+    const result = await saveAfterChange(session, running);
+    saving = result.kind === "failed" ? { ...result, kind: "withheld" } : result;
+  }
+  warnIfUnsaved(attempt, saving);
+  await attempt.report({ saving });
+}
+
+export function warnIfUnsaved(attempt: DeviceAttempt, saving: SaveResult): void {
+  if (saving.kind !== "saved" && !isSaveWaived(attempt.device.save, attempt.base.profile)) attempt.warn(saving.message);
+}
+
 /** The usual case needs nothing from the graph database: the plan found no drift, and none has appeared. */
 async function checkBeforeSave(attempt: DeviceAttempt, running: Snapshot): Promise<SaveResult | undefined> {
   const { approved, services, job } = attempt;
@@ -72,12 +93,13 @@ export async function saveRunning(services: WriteServices, { device, token, plan
   const { profile } = knowledge;
   return withDevice({ ...services, device, profile }, async (connection) => {
     const saving = writerOf(connection, withOverrides(profile, device))?.saving ?? { method: "none" };
-    if ("save" in saving) {
-      const { observation } = await services.documents.observe(device, connection, knowledge);
-      const withheld = await withheldSave(services, { observation, plan });
-      if (withheld !== undefined) return withheld;
+    const read = "save" in saving ? await services.documents.observe(device, connection, knowledge) : undefined;
+    const withheld = read && (await withheldSave(services, { observation: read.observation, plan }));
+    if (withheld !== undefined) return withheld;
+    if (token === undefined || (await fenceSave(services, { device: device.id, token }))) {
+      const result = await save(device, saving);
+      return result.kind === "saved" && read !== undefined ? { ...result, observation: read.observation } : result;
     }
-    if (token === undefined || (await fenceSave(services, { device: device.id, token }))) return save(device, saving);
     return {
       kind: "failed",
       message: `${NOT_SAVED}: the lock of ${device.name} was lost. Run: tenure device save ${device.name}`,

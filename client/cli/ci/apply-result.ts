@@ -7,7 +7,7 @@ import { atRiskLines, exitCodeOfPlan } from "../plans/plan-text.ts";
 
 export function applyExitCode(plan: PlanDetail, view: CiJobView): ExitCode {
   if (view.blockers !== undefined || view.incomplete !== undefined) return ExitCode.failed;
-  if (view.unsent === true || view.unsaved !== undefined) return ExitCode.waiting;
+  if (view.unsent === true || view.pendingReason !== undefined) return ExitCode.waiting;
   if (view.late !== undefined || view.sentBy !== undefined) return ExitCode.ok;
   // Before the merge, a waiting resource leaves the change pending, and the status a success.
   if (view.reported === PlanState.applied && plan.change?.status === "pending") return ExitCode.ok;
@@ -15,7 +15,7 @@ export function applyExitCode(plan: PlanDetail, view: CiJobView): ExitCode {
 }
 
 export function applyLines(plan: PlanDetail, view: CiJobView): readonly string[] {
-  const { late, unsent, unsaved, sentBy, incomplete, blockers = [] } = view;
+  const { late, unsent, pendingReason, sentBy, incomplete, blockers = [] } = view;
   const lines = [stateText(plan, view)];
   if (sentBy !== undefined) lines.push(`Its change was applied later, by ${sentBy.join(", ")}.`);
   if (late !== undefined) {
@@ -23,7 +23,7 @@ export function applyLines(plan: PlanDetail, view: CiJobView): readonly string[]
     lines.push(`${reach} It is pending on ${late.join(", ")}.`);
   }
   if (incomplete !== undefined) lines.push(`Not complete: ${incomplete}`);
-  else if (unsaved !== undefined) lines.push(`The change is pending: ${unsaved}`);
+  else if (pendingReason !== undefined) lines.push(`The change is pending: ${pendingReason}`);
   else if (blockers.length === 0) lines.push(...atRiskLines(plan));
   return [...lines, ...blockers.map((each) => `Do not merge: ${each}`)];
 }

@@ -23,7 +23,7 @@ export const ciJobView = z
       .optional()
       .describe("The only devices that lack the change. They catch up by themselves."),
     unsent: z.literal(true).optional().describe("No device has the change yet, because all are `late`."),
-    unsaved: z.string().optional().describe("The save or the waiting resource that keeps the status pending."),
+    pendingReason: z.string().optional().describe("The save or the waiting resource that keeps the status pending."),
     incomplete: z
       .string()
       .optional()

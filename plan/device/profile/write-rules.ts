@@ -92,3 +92,8 @@ export function busyRetryMs({
 export function isSavingEnabled(setting: boolean | undefined, { startup }: Pick<WriteRules, "startup">): boolean {
   return setting ?? startup === "copy-after-confirm";
 }
+
+/** Has a user stated that the device need not be saved, with `--no-save` or in its profile? */
+export function isSaveWaived(setting: boolean | undefined, { save }: Pick<WriteRules, "save">): boolean {
+  return setting === false || save === "not-needed";
+}

@@ -14,7 +14,7 @@ import { changedDevices, devicesBehind, unfinishedPlans } from "../../inventory/
 import type { ServerContext } from "../../inventory/server-context.ts";
 
 /** Each costs up to two comparisons of a whole configuration. */
-const MAX_UNSENT = 20;
+export const MAX_UNSENT = 20;
 const SEARCHED_REVISIONS = 100;
 
 /** The revisions of desired state that the device has not got. `except` is the one that is being planned. */
@@ -37,15 +37,24 @@ export async function unsentChanges(
 export async function unsentRevisions(store: GraphStore, id: string): Promise<readonly number[]> {
   const seen = (await seenRevision(store, id)) ?? 0;
   if (seen >= (await store.newestRevision({ kind: "device", id }))) return [];
-  const found: number[] = [];
-  for await (const plan of unfinishedPlans(store)) {
-    if (plan.revision === undefined || plan.view.plan.direction !== "change") continue;
-    if (changedDevices(plan.body).includes(id) && (await devicesBehind(store, plan, [id])).has(id))
-      found.push(plan.revision);
-  }
+  const found = (await plansAhead(store, id)).map(({ revision }) => revision);
   for (const { revision, cause, devices } of await store.revisions({ from: seen + 1, limit: SEARCHED_REVISIONS }))
     if (cause.kind === "record" && cause.translates === undefined && devices.includes(id)) found.push(revision);
   return found.sort((a, b) => a - b);
+}
+
+/** The plans whose change desired state has, and the device has not got. */
+export async function plansAhead(
+  store: GraphStore,
+  id: string,
+): Promise<readonly { readonly plan: string; readonly revision: number }[]> {
+  const found: { readonly plan: string; readonly revision: number }[] = [];
+  for await (const plan of unfinishedPlans(store)) {
+    if (plan.revision === undefined || plan.view.plan.direction !== "change") continue;
+    if (changedDevices(plan.body).includes(id) && (await devicesBehind(store, plan, [id])).has(id))
+      found.push({ plan: plan.view.plan.plan, revision: plan.revision });
+  }
+  return found;
 }
 
 /** What other plans may have written to the device, and desired state did not have at `revision`. Ask after the read. */

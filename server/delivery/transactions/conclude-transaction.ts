@@ -6,7 +6,8 @@ import type { Lesson } from "../../../contract/documents.ts";
 import { recordBehaviour } from "../../inventory/devices/behaviour/stored-behaviour.ts";
 import { outcomeOf } from "../../inventory/transactions/device-progress.ts";
 import { recordQuarantine } from "./quarantine.ts";
-import { recordSaveState } from "./save-state.ts";
+import { reviewWrites } from "./lost-writes.ts";
+import { endWaivedSaves, recordSaveState } from "../../inventory/transactions/save-state.ts";
 import { defectText, isDefect } from "../../base/defect.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
 import { recordOutcomes } from "./record-outcomes.ts";
@@ -89,7 +90,10 @@ export async function releaseDevices(
     await recordQuarantine(store, { record, progress });
     if (progress.learned !== undefined)
       await recordBehaviour(store, progress.device, JSON.parse(await context.read(progress.learned)) as Lesson);
-    await recordSaveState(store, { record, progress });
+    const { device, saving } = progress;
+    const { observation } = outcomeOf(record, progress);
+    if (saving?.kind === "saved" && observation !== undefined) await reviewWrites(context, { device, observation });
+    await recordSaveState(store, { record, progress }, { isWaived: await endWaivedSaves(context, device) });
     if (!isUnresolved(progress))
       finished[progress.device] = { recorded: true, outcome: outcomeOf(record, progress, abort) };
   });

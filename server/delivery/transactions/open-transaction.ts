@@ -18,6 +18,7 @@ import type { ServerContext } from "../../inventory/server-context.ts";
 import { contentsOf } from "./record-outcomes.ts";
 import { entriesFor } from "../../../graph/documents/shared-documents.ts";
 import { planContents } from "../../base/stored/stored-plan.ts";
+import { isAlreadyOnDevice } from "../../../plan/finding.ts";
 import { storedSection } from "../../base/stored/plan-document.ts";
 import { updateIfPossible } from "../../inventory/dialects/update-dialect.ts";
 import { sectionsInUse } from "../../inventory/dialects/present-section.ts";
@@ -115,7 +116,9 @@ async function openTransaction(
   const opened: OpenedDevice[] = [];
   for (const target of await sectionsInUse(context, targets)) {
     const { device, section, operations } = target;
-    const { write, checks, state, takesDown, deletedPrefixes } = await storedSection(context.store, section);
+    const stored = await storedSection(context.store, section);
+    const { write, checks, state, takesDown, deletedPrefixes } = stored;
+    const savesOnly = input.direction === "change" && write?.saving === "saved" && isAlreadyOnDevice(stored);
     const reference = await context.referenceOf(await context.device(device));
     const commitClass = write?.commitClass ?? "two-phase";
     const baseline = checks && (await earlierOutcomes(context.store, input.plan)).get(device)?.baseline;
@@ -125,6 +128,7 @@ async function openTransaction(
       operations,
       reference,
       commitClass,
+      ...(savesOnly && { savesOnly: targets.length === 1 ? "alone" : "with-others" }),
       ...(checks && { health: longestTiming(checks) }),
       ...(baseline !== undefined && { baseline }),
       state: "intended",

@@ -3,7 +3,7 @@ import type { GraphStore } from "../../../graph/store.ts";
 import { outcomeOf, quarantineMessage } from "../../inventory/transactions/device-progress.ts";
 import { type OpenDevice, isUnresolved } from "../../../graph/transactions/transaction-journal.ts";
 import { clearCondition, setCondition } from "../../inventory/transactions/device-conditions.ts";
-import { recordSaveState } from "./save-state.ts";
+import { recordSaveState } from "../../inventory/transactions/save-state.ts";
 import { switchCredentials } from "./switch-credentials.ts";
 import { QUARANTINED } from "../../inventory/transactions/quarantined.ts";
 

@@ -2,8 +2,7 @@ import type { StorePlanRequest } from "../../../contract/activities/plan.ts";
 import type { DeviceOutcome } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
-import { recordCondition, recordMatch } from "../../inventory/devices/record-condition.ts";
-import { noteRollbacks } from "./late-rollbacks.ts";
+import { recordComparison } from "./record-comparison.ts";
 import { syncAfterPlan } from "./sync-after-plan.ts";
 import { entriesFor, sharedDocument } from "../../../graph/documents/shared-documents.ts";
 import { recordReach } from "../../inventory/devices/reach.ts";
@@ -52,12 +51,7 @@ export async function recordOutcomes(
     // Drift on the device does not matter: it answered the transaction's last read.
     const hasAnswered = failureType === undefined && (sync.status === "true" || outcome.kind === "applied");
     if (hasAnswered && outcome.observation !== undefined) await recordReach(context, device);
-    if (sync.status === "false") await noteRollbacks(context, device, outcome.observation);
-    await recordCondition(store, {
-      ...sync,
-      ...{ id: device, type: "InSync", revision: verified, observation: outcome.observation },
-    });
-    if (sync.status === "true") await recordMatch(store, device, verified);
+    await recordComparison(context, { ...sync, id: device, revision: verified, observation: outcome.observation });
   });
 }
 

@@ -2,7 +2,13 @@
 import type { TransactionControl } from "../../../contract/activities/transaction.ts";
 import { isRecoverable } from "../../inventory/transactions/device-progress.ts";
 import { GRAPH_PATIENCE_MS } from "./fence.ts";
-import { recordSaveEnd, recordSaveStart, unsavedState } from "./save-state.ts";
+import { reviewWrites } from "./lost-writes.ts";
+import {
+  endWaivedSaves,
+  recordSaveEnd,
+  recordSaveStart,
+  unsavedState,
+} from "../../inventory/transactions/save-state.ts";
 import { INTERRUPTED, transactionResult } from "./transaction-result.ts";
 import { RefusedError } from "../../base/refused-error.ts";
 import { checkBase, checkRevision } from "./check-base.ts";
@@ -44,7 +50,14 @@ export function transactionSteps(
 
     commitDecision: ({ transaction }) => commitDecision(context, transaction),
     releaseDevices: ({ abort = INTERRUPTED, ...request }) => releaseDevices(context, { ...request, abort }),
-    recordSaving: (report) => recordSaveEnd(store, report),
+
+    async recordSaving(report) {
+      const { device, result } = report;
+      if (result.kind === "saved" && result.observation !== undefined)
+        await reviewWrites(context, { device, observation: result.observation });
+      await recordSaveEnd(store, report);
+      await endWaivedSaves(context, device);
+    },
 
     async deviceToSave({ device, mode }) {
       if (mode === "retry" && (await unsavedState(store, device))?.hasFailed !== true) return undefined;

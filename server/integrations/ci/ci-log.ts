@@ -92,7 +92,7 @@ export interface CiJob {
   readonly outdatedReasons?: readonly Reason[] | undefined;
   readonly late?: CiJobView["late"];
   readonly unsent?: CiJobView["unsent"];
-  readonly unsaved?: CiJobView["unsaved"];
+  readonly pendingReason?: CiJobView["pendingReason"];
   readonly incomplete?: CiJobView["incomplete"];
   readonly sentBy?: CiJobView["sentBy"];
   readonly awaitedWindow?: string | undefined;

@@ -181,7 +181,7 @@ function jobView(job: CiJob): CiJobView {
     warnings,
     late: job.late,
     unsent: job.unsent,
-    unsaved: job.unsaved,
+    pendingReason: job.pendingReason,
     incomplete: job.incomplete,
     sentBy: job.sentBy,
     awaitedWindow: job.awaitedWindow,

@@ -2,7 +2,6 @@
 import { shortCommit } from "../../../contract/commit.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { type ChangeServiceResult, workflowId } from "../../../contract/workflows.ts";
-import { recordFact } from "../../../graph/plans/plan-facts.ts";
 import { supersededText } from "../../delivery/commits/superseded.ts";
 import type { Review } from "../../base/forges/forge.ts";
 import { planOfSubmission } from "../../base/new-id.ts";
@@ -102,8 +101,7 @@ async function approveByReviews(context: CiContext, job: CiJob, opened: OpenedPl
     // Before the approval, so that a crash cannot make it usable twice.
     await savePull(log, { ...record, usedBy: opened.plan });
     const [shown] = reviewedShowings(record.shown, [review]);
-    if (shown?.change !== undefined) await recordFact(store, opened.plan, "ReviewedAs", shown.change.header);
-    const refusal = await approve(context, job, { ...opened, user, review });
+    const refusal = await approve(context, job, { ...opened, user, review, preview: shown?.change?.header });
     if (refusal !== undefined) notes.push(notCounted(review, refusal));
   }
   const isUnused = !(await store.approvals(opened.plan)).some(({ kind }) => kind === "approval");
@@ -111,10 +109,17 @@ async function approveByReviews(context: CiContext, job: CiJob, opened: OpenedPl
   return notes;
 }
 
+interface CountedReview {
+  readonly user: string;
+  readonly review: Review;
+  /** The digest of the preview that the reviewer saw. */
+  readonly preview: string | undefined;
+}
+
 async function approve(
   context: CiContext,
   job: CiJob,
-  { plan, header, digest, user, review }: OpenedPlan & { readonly user: string; readonly review: Review },
+  { plan, header, digest, user, review, preview }: OpenedPlan & CountedReview,
 ): Promise<string | undefined> {
   const { commit } = job;
   const what = `commit ${shortCommit(review.commit ?? "")} and change digest ${shortCommit(digest)}`;
@@ -123,7 +128,7 @@ async function approve(
     const credential = { kind: "review", id: commit.pullRequest?.url } as const;
     const carry = context.approvalPolicy.lastingApprovals !== false;
     const approval = { digest: header, comment, hold: "start" as const, carry, ...approvalTimes(job) };
-    await approvePlan(context, plan, approval, { approver: user, credential });
+    await approvePlan(context, plan, approval, { approver: user, credential, preview });
     return undefined;
   } catch (error) {
     if (error instanceof RequestError && [400, 403, 409].includes(error.status)) return error.message;

@@ -104,14 +104,14 @@ async function reportOutcome(
     ? undefined
     : await publish(context, job, keepsComment ? { statuses } : { text, statuses });
   const window = view.state === PlanState.applying ? facts.waitsFor : undefined;
-  const { blockers, late, unsent, unsaved, incomplete } = facts;
+  const { blockers, late, unsent, pendingReason, incomplete } = facts;
   return {
     comment,
     reported,
     blockers,
     late,
     unsent,
-    unsaved,
+    pendingReason,
     incomplete,
     sentBy,
     awaitedWindow: window,
@@ -128,19 +128,22 @@ async function beforeMerge(
   context: CiContext,
   job: CiJob,
   view: PlanView,
-  { incomplete, onlyWaits, unsaved, ...delivery }: Delivery,
+  { incomplete, onlyWaits, pendingReason, ...delivery }: Delivery,
 ): Promise<Pick<PlanFacts, "blockers" | keyof Delivery>> {
   const [blocker = incomplete] = await mergeBlockers(context, job, view.latest.revision);
   return {
     ...delivery,
-    unsaved: onlyWaits ? undefined : unsaved,
+    pendingReason: onlyWaits ? undefined : pendingReason,
     blockers: blocker === undefined ? undefined : [blocker],
   };
 }
 
 /** Whether the report of a merged commit can no longer change. `isExpected`: a later plan may still send its change. */
-function isSettled({ state, late, unsaved, incomplete, superseded, sentBy }: PlanFacts, isExpected = false): boolean {
-  if (state === PlanState.applied) return (late ?? unsaved ?? incomplete) === undefined;
+function isSettled(
+  { state, late, pendingReason, incomplete, superseded, sentBy }: PlanFacts,
+  isExpected = false,
+): boolean {
+  if (state === PlanState.applied) return (late ?? pendingReason ?? incomplete) === undefined;
   return sentBy !== undefined || (superseded !== undefined && !isExpected);
 }
 

@@ -216,8 +216,8 @@ function headlineOf(facts: PlanFacts): string {
   const { plan, state, blockers, incomplete, sentBy, late } = facts;
   if (blockers !== undefined) return `Do not merge: ${blockers.join("; ")}`;
   if (incomplete !== undefined) return `Not complete: ${incomplete}`;
-  if (facts.unsaved !== undefined && !facts.unsent)
-    return `Plan ${plan} is pending${late === undefined ? ":" : ` on ${deviceRanges(late)};`} ${facts.unsaved}`;
+  if (facts.pendingReason !== undefined && !facts.unsent)
+    return `Plan ${plan} is pending${late === undefined ? ":" : ` on ${deviceRanges(late)};`} ${facts.pendingReason}`;
   if (sentBy !== undefined) return `Applied by the later ${namesText(sentBy.map((each) => `plan ${each}`))}`;
   const step = awaitedStep(facts.procedure);
   if (step !== undefined) return `Plan ${plan} waits at ${step}`;
@@ -238,7 +238,7 @@ function stateDetail({ state, superseded, isPlannedAgain, needsWindow, waitsFor 
 function applyState(facts: PlanFacts): Status["state"] {
   const { state, blockers, incomplete, held } = facts;
   if ((blockers ?? incomplete ?? held) !== undefined) return "failure";
-  if (facts.unsent || facts.isPlannedAgain || facts.unsaved !== undefined) return "pending";
+  if (facts.unsent || facts.isPlannedAgain || facts.pendingReason !== undefined) return "pending";
   if (state === PlanState.applied || (facts.late ?? facts.sentBy) !== undefined) return "success";
   return FINAL_PLAN_STATES.has(state) ? "failure" : "pending";
 }

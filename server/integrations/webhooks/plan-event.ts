@@ -3,7 +3,7 @@ import type { AuditEntry } from "../../../contract/api/identity/views.ts";
 import type { WebhookEvent, WebhookEventType } from "../../../contract/api/system/webhooks.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { clipped, counted } from "../../../plan/text/value-text.ts";
-import { PLAN_SAVED } from "../../delivery/transactions/save-state.ts";
+import { PLAN_SAVED } from "../../inventory/transactions/save-state.ts";
 import type { PlanNews } from "./plan-news.ts";
 
 export const NEEDS_APPROVAL = "change.needs-approval";
@@ -74,9 +74,9 @@ export function isForPeople(type: WebhookEvent["type"], news: PlanNews): boolean
     case "plan.spoiled":
       return status === "needs-attention";
     case "plan.failed":
-      if (part === "late") return status === "needs-attention";
       // `plan.spoiled` follows.
       if (news.isAtRisk === true && status === "needs-attention") return false;
+      if (part === "late") return status === "needs-attention";
       // A stale plan is made again, or `plan.spoiled` follows.
       return part === undefined && state !== PlanState.stale;
     default:
@@ -113,7 +113,8 @@ function appliedText(person: string, { part, status }: PlanNews): string {
 }
 
 /** After a failure, the status says whether somebody must act. */
-function verdictOf({ status }: PlanNews): string {
+function verdictOf({ status, isAtRisk }: PlanNews): string {
+  if (isAtRisk === true && status === "applying") return "has a step that is not saved";
   switch (status) {
     case "needs-attention":
       return "needs attention";

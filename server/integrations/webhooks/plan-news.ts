@@ -8,7 +8,7 @@ import { givenApprovals } from "../../../graph/reads/plan-reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { groupBy } from "../../../model/grouped.ts";
 import { stillNeeded } from "../../../plan/approval/approvals.ts";
-import { type StatusName, statusOf } from "../../../plan/lifecycle/status.ts";
+import { type StatusName, risksText, statusOf } from "../../../plan/lifecycle/status.ts";
 import { compareNames } from "../../../plan/review/device-ranges.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { isDefect } from "../../base/defect.ts";
@@ -73,10 +73,11 @@ async function newsOf(context: RequestContext, view: PlanView, entry: AuditEntry
   // The plans that Tenure makes have titles of their own, which the reader has never seen.
   const requested = plan.isAutomatic || plan.step ? (await findPlan(store, change.id)).plan : plan;
   const subject = await planSubject(context, requested);
-  const { status, reason } = statusOf(change, situation);
-  const isAtRisk =
-    state === PlanState.applied && partOf(plan) === undefined && (change.atRisk ?? []).some(({ waits }) => !waits);
-  const cause = isAtRisk ? reason : await causeOf(store, view, entry);
+  const { status } = statusOf(change, situation);
+  const isWhole = partOf(plan) === undefined;
+  const risks = (change.atRisk ?? []).filter((each) => !each.waits && (isWhole || each.plan === plan.plan));
+  const isAtRisk = state === PlanState.applied && risks.length > 0;
+  const cause = isAtRisk ? risksText(risks) : await causeOf(store, view, entry);
   const texts = { title: shownTitle({ ...subject, commit: subject.commit?.link }), comment: subject.comment, cause };
   return {
     ...(await redacted(context, [plan, requested], texts)),

@@ -5,6 +5,7 @@ import { type MetadataChange, changedMetadata } from "../../../model/device-meta
 import type { ServerContext } from "../server-context.ts";
 import { RefusedError } from "../../base/refused-error.ts";
 import { noteChangedDevice } from "./lifecycle/replacement.ts";
+import { endWaivedSaves } from "../transactions/save-state.ts";
 import { updateIfPossible } from "../dialects/update-dialect.ts";
 
 export function inventorySteps(context: ServerContext): InventoryControl {
@@ -25,7 +26,10 @@ export function inventorySteps(context: ServerContext): InventoryControl {
           actor,
           key,
         });
-      else await store.updateDevice({ id: device.id, set, actor, key });
+      else {
+        await store.updateDevice({ id: device.id, set, actor, key });
+        await endWaivedSaves(context, device.id);
+      }
       await updateIfPossible(context, device.id);
     },
 

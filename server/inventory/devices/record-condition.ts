@@ -1,5 +1,3 @@
-import { deviceOfPlan, endFact } from "../../../graph/plans/plan-facts.ts";
-import { writeFacts } from "../../../graph/plans/write-facts.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { PARTLY_COMPARED } from "./sync-status.ts";
 
@@ -39,15 +37,13 @@ export const RESTORING = "Restoring";
 /** The newest revision that an import, a drift check or a verified write found complete on the device. */
 const SEEN = "Seen";
 
-/** For a read that shows the whole desired configuration of `revision`. It ends a replacement, and the rollback of a change. */
+/** For a read that shows the whole desired configuration of `revision`. It ends a replacement. */
 export async function recordMatch(store: GraphStore, device: string, revision: number): Promise<void> {
   const message = "the device matched its desired configuration";
   for (const type of [REPLACED, RESTORING]) {
     if (await hasCondition(store, device, type))
       await recordCondition(store, { id: device, type, status: "false", reason: "Matched", message });
   }
-  for (const fact of await writeFacts(store, "RolledBack"))
-    if (fact.device === device) await endFact(store, deviceOfPlan(fact.plan, device), "RolledBack");
   await recordSeen(store, device, revision);
 }
 

@@ -1,5 +1,5 @@
 /** Turns running configurations into imports, accepted drift and sync status. */
-import { noteRollbacks } from "../../delivery/transactions/late-rollbacks.ts";
+import { recordComparison } from "../../delivery/transactions/record-comparison.ts";
 import { itemsOf } from "../../../codec/items.ts";
 import type { GraphActivities } from "../../../contract/activities.ts";
 import type { ObservationDocument, WishDocument } from "../../../contract/documents.ts";
@@ -34,15 +34,7 @@ import {
 } from "../../inventory/devices/import/imported-changes.ts";
 import { type ImportDrift, importDrift, withUnfitNodes } from "../../inventory/devices/import/import-drift.ts";
 import { noteImportedGoal } from "../../inventory/devices/import/imported-goal.ts";
-import {
-  DRIFT,
-  IMPORTED,
-  NO_DRIFT,
-  noteComparison,
-  recordCondition,
-  recordMatch,
-  seenRevision,
-} from "../../inventory/devices/record-condition.ts";
+import { DRIFT, IMPORTED, NO_DRIFT, recordCondition, seenRevision } from "../../inventory/devices/record-condition.ts";
 import { acceptAllBut, acceptUnmanaged, acceptedUnmanaged } from "../../inventory/devices/accepted-unmanaged.ts";
 import { recordReach } from "../../inventory/devices/reach.ts";
 import { SizeGate } from "../../inventory/devices/import/size-gate.ts";
@@ -125,12 +117,10 @@ export function observationSteps(
       if (inSync === "yes" || (await acceptedUnmanaged(context.store, device)) === undefined)
         await acceptUnmanaged(context.store, device, scopeReport);
       await recordScope(context.store, device, scopeReport);
-      if (inSync !== "yes") await noteRollbacks(context, device, observation);
       const result = inSync === "yes" ? NO_DRIFT : DRIFT;
-      if (isWatch === true && inSync === "yes" && (await isRecordedInSync(context.store, device, revision)))
-        noteComparison(context.store, device);
-      else await recordCondition(context.store, { id: device, ...result, revision, observation });
-      if (inSync === "yes") await recordMatch(context.store, device, revision);
+      const isRepeat =
+        isWatch === true && inSync === "yes" && (await isRecordedInSync(context.store, device, revision));
+      await recordComparison(context, { id: device, ...result, revision, observation }, { isRepeat });
     },
   };
 }
@@ -196,7 +186,7 @@ async function importRead(
   } else if (mode === "record") {
     await learnFromRevision(context, body);
     await forgetGuessedOrders(context.store, device);
-    await recordImport(context.store, { device, observation, revision, unchanged });
+    await recordImport(context, { device, observation, revision, unchanged });
     await acceptUnmanaged(context.store, device, scope.scopeReport);
     await recordScope(context.store, device, scope.scopeReport);
   }
@@ -245,8 +235,7 @@ async function importBesideDrift(
     await learnFromRevision(context, body);
     await acceptAllBut(context, { device, moduleSet, ...scope }, unmanaged);
     await recordScope(store, device, scope.scopeReport);
-    await noteRollbacks(context, device, observation);
-    await recordCondition(store, { id: device, ...DRIFT, revision, observation });
+    await recordComparison(context, { id: device, ...DRIFT, revision, observation });
     await recordImported(store, device);
   }
   const taken = importReport(before, await context.schemaOf(moduleSet), body);
@@ -305,24 +294,15 @@ interface RecordedImport {
 }
 
 /** An unchanged import keeps a current `InSync` condition. */
-async function recordImport(store: GraphStore, { device, observation, revision, unchanged }: RecordedImport) {
+async function recordImport(context: ServerContext, { device, observation, revision, unchanged }: RecordedImport) {
+  const { store } = context;
   const condition = await store.condition({ kind: "device", id: device }, "InSync");
-  if (!unchanged || condition?.status !== "true" || condition.describes !== "current") {
-    await recordCondition(store, {
-      id: device,
-      type: "InSync",
-      status: "true",
-      reason: "Imported",
-      message: "as observed",
-      revision,
-      observation,
-    });
-  }
-  noteComparison(store, device);
-  await recordImported(store, device);
+  const isRepeat = unchanged && condition?.status === "true" && condition.describes === "current";
   // Revisions after the last one that changed this device are the same for it.
   const seen = unchanged ? await store.newestRevision({ kind: "device", id: device }) : revision;
-  await recordMatch(store, device, seen);
+  const result = { status: "true", reason: "Imported", message: "as observed" } as const;
+  await recordComparison(context, { id: device, ...result, revision, observation }, { isRepeat, seen });
+  await recordImported(store, device);
 }
 
 async function recordImported(store: GraphStore, device: string): Promise<void> {

@@ -7,7 +7,7 @@ import { recordBehaviour } from "../../inventory/devices/behaviour/stored-behavi
 import { concurrentChanges } from "../../delivery/changes/own-changes.ts";
 import { errorAnswer } from "../../base/request-error.ts";
 import { askFence, reportFacts } from "../../delivery/transactions/fence.ts";
-import { recordSaveIntent } from "../../delivery/transactions/save-state.ts";
+import { recordSaveIntent } from "../../inventory/transactions/save-state.ts";
 import { saveRefusal } from "../../delivery/transactions/unapproved-drift.ts";
 import type { CredentialGuard } from "../../inventory/credentials/credential-guard.ts";
 import { recordRead } from "../../inventory/running/record-read.ts";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { SaveResult } from "../../../contract/transaction-record.ts";
 import { readApiAccess } from "../../../runtime/api/api-access.ts";
 import { serverClient } from "../../../runtime/api/server-client.ts";
-import { recordSaveEnd, recordSaveStart } from "../../../server/delivery/transactions/save-state.ts";
+import { recordSaveEnd, recordSaveStart } from "../../../server/inventory/transactions/save-state.ts";
 import { openTestApi } from "../../support/api-server.ts";
 
 test("a worker learns that its token no longer holds a device, also when another does", async () => {

@@ -450,3 +450,32 @@ describe.concurrent("cancel", () => {
     expect(environment.world.plan("idle").state).toBe("cancelled");
   });
 });
+
+describe.concurrent("the wait for the earlier state after a failed check", () => {
+  /** The wait would last ten minutes. */
+  function failCheck(name: string, onUndone: () => void): void {
+    const r1 = device(`${name}-r1`);
+    r1.health = { delaySeconds: 0, settleSeconds: 0 };
+    const stateReport = { device: r1.id, name: r1.id, checked: true, reach: {} } as never;
+    r1.stateFacts = { stateTiming: { delaySeconds: 0, settleSeconds: 600 }, stateReport };
+    r1.next("health", () => ({ kind: "failed", message: "a route is lost" }));
+    environment.world.waits.set(name, { onUndone });
+  }
+
+  test("ends when a per-device plan is cancelled", async () => {
+    const { opened, open } = gate();
+    failCheck("impatient", open);
+    const handle = await approved({ name: "impatient", devices: ["r1"], policy: "per-device" });
+    await opened;
+    await handle.executeUpdate(Message.cancel, { args: [{ actor: "ada" }] });
+    expect(outcomesOf(await handle.result())).toEqual(["r1 rolled-back"]);
+  });
+
+  test("does not delay the recovery of an unresolved device", async () => {
+    let comparisons = 0;
+    failCheck("locked", () => (comparisons += 1));
+    device("locked-r1").next("cancel", () => ({ kind: "login-rejected", message: "wrong password", timerLeftMs: 0 }));
+    expect(outcomesOf(await (await approved({ name: "locked", devices: ["r1"] })).result())).toEqual(["r1 unknown"]);
+    expect(comparisons).toBe(0);
+  });
+});

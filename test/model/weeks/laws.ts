@@ -16,7 +16,7 @@ import {
 /** What the product says of one change, over all its plans. */
 export interface Report {
   readonly status: string;
-  /** It needs attention because Tenure has not saved a device with drift. */
+  /** Tenure has not saved a device with drift. The change needs attention, or is cancelled if it was lost and replaced. */
   readonly isSaveWithheld: boolean;
   /** `tenure status` has one of its plans. */
   readonly isListed: boolean;
@@ -79,7 +79,8 @@ function* statusFaults(model: WeekModel, change: Change, report: Report): Iterab
   // Only the CLI device saves separately.
   if (isSaveWithheld && !(change.written.has(CLI) && change.touched.has(CLI)))
     yield "change law 2: it is not saved, although nothing has changed since its review";
-  if (isSaveWithheld && !isListed) yield "change law 1: it is not saved, but status does not list it";
+  if (isSaveWithheld && status !== "cancelled" && !isListed)
+    yield "change law 1: it is not saved, but status does not list it";
   if (!isSaveWithheld && (status === "applied") !== (missing.length === 0))
     yield `change law 2: it is ${status}, and lacks [${missing.join()}]`;
   if (missing.length === 0 || change.isCancelled) return;

@@ -87,7 +87,10 @@ export function reportOf(product: Product, { whole, late }: ChangePlans, view: S
   const { id, status, reason = "" } = whole.at(-1)!.change!;
   return {
     status,
-    isSaveWithheld: status === "needs-attention" && reason.includes("drift that nobody approved"),
+    isSaveWithheld:
+      status === "needs-attention"
+        ? /drift that nobody approved|before it was saved/u.test(reason)
+        : status === "cancelled" && reason.includes("did not keep it"),
     isListed: [...openPlans, ...pendingPlans, ...failedPlans, ...owed, ...spoiled].some(isOwn),
     missingWorkflows: workflowsOf(id, status, [...whole, ...late]).filter((each) => !product.hasRunningWorkflow(each)),
     owed: owed.filter(isOwn),

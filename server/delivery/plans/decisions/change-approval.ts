@@ -67,18 +67,22 @@ async function spansOfUnread(store: GraphStore, plan: PlanRecord, within: Span):
 }
 
 /**
- * The plan's own digest, if the approver reviewed it or an earlier plan that makes the same change.
- * Any other digest is returned as it is, so that the plan's workflow refuses and records it.
+ * The full digest of the earlier plan that the approver reviewed, if that makes the same change.
+ * Undefined for the plan's own digest, and for any other, which the plan's workflow refuses and records.
  */
-export async function digestForChange(context: ServerContext, { plan }: PlanView, reviewed: string): Promise<string> {
-  if (plan.digest.startsWith(reviewed)) return plan.digest;
+export async function earlierDigest(
+  context: ServerContext,
+  { plan }: PlanView,
+  reviewed: string,
+): Promise<string | undefined> {
+  if (plan.digest.startsWith(reviewed)) return undefined;
   const earlier = (await context.store.planIndex())
     .refreshed(plan)
     .find((each) => each.plan.digest.startsWith(reviewed));
-  if (earlier === undefined || (await whyNotLasting(context, plan)) !== undefined) return reviewed;
+  if (earlier === undefined || (await whyNotLasting(context, plan)) !== undefined) return undefined;
   const shown = await changeParts(context, earlier.plan);
   const differences = await explainedDifferences(context, shown, await changeParts(context, plan));
-  if (differences.length === 0) return plan.digest;
+  if (differences.length === 0) return earlier.plan.digest;
   const message = `the change is no longer the one of plan ${earlier.plan.plan}: ${differences.join("; ")}`;
   throw conflict("wrong-digest", message, `review it again: tenure plan show ${plan.plan}`);
 }

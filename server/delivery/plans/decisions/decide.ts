@@ -20,7 +20,7 @@ import { isOpen, isUndecided } from "../../../../plan/lifecycle/change.ts";
 import { automaticSuccessor, lateDevicesOf, latePlansOf } from "../lifecycle/plan-questions.ts";
 import { approvalsOf } from "../lifecycle/read-change.ts";
 import { areLasting } from "../../../../plan/lifecycle/lasting-approvals.ts";
-import { recordFact, factOf } from "../../../../graph/plans/plan-facts.ts";
+import { approverOfPlan, endFact, recordFact, factOf } from "../../../../graph/plans/plan-facts.ts";
 import { judgeDecision } from "./judge-decision.ts";
 import { type Refusal, refusal } from "./refusal.ts";
 import { namesText } from "../../../../plan/text/value-text.ts";
@@ -29,7 +29,7 @@ import { isOutOfSpace } from "../../../../graph/disk/free-space.ts";
 import { exceptionNotices } from "../../calendars/schedule-views.ts";
 import { rivalHoldWarning } from "../holds/rival-holds.ts";
 import { readTimes } from "../../changes/read-window.ts";
-import { digestForChange, whyNotLasting } from "./change-approval.ts";
+import { earlierDigest, whyNotLasting } from "./change-approval.ts";
 import { timesOf } from "../../../../plan/approval/requested-window.ts";
 import { readHeader } from "../../../base/stored/plan-document.ts";
 import { unlessPruned } from "../../../base/stored/stored-plan.ts";
@@ -44,7 +44,11 @@ type Decision =
     };
 
 type ApproveRequest = Output<typeof approveRequest>;
-type Approver = DecisionSource & { readonly approver: string };
+type Approver = DecisionSource & {
+  readonly approver: string;
+  /** The digest of the preview that the approver saw in a pull request. */
+  readonly preview?: string | undefined;
+};
 
 async function approvalArgs(
   context: RequestContext,
@@ -57,10 +61,12 @@ async function approvalArgs(
   const window = readTimes({ at, until }, context.timeZone, requested && timesOf(requested).at);
   const exact = carry === true ? await whyNotLasting(context, record) : undefined;
   if (exact !== undefined) throw badRequest(`${exact}; approve it without --carry`);
+  const earlier = change === true ? await earlierDigest(context, reviewed, digest) : undefined;
   // The workflow refuses and records any other digest.
-  const fullDigest = record.digest.startsWith(digest) ? record.digest : digest;
+  const isKnown = earlier !== undefined || record.digest.startsWith(digest);
+  if (isKnown) await recordReview(context.store, approverOfPlan(record.plan, by.approver), earlier ?? by.preview);
   return {
-    digest: change === true ? await digestForChange(context, reviewed, fullDigest) : fullDigest,
+    digest: isKnown ? record.digest : digest,
     approver: by.approver,
     comment,
     hold,
@@ -72,7 +78,14 @@ async function approvalArgs(
   };
 }
 
-/** Records nothing. The approval is judged like any other when its signal arrives. */
+/** An approval covers only the drift that its approver saw. `seen` is undefined for the plan itself. */
+async function recordReview(store: GraphStore, key: string, seen: string | undefined): Promise<void> {
+  if ((await factOf(store, key, "ReviewedAs")) === seen) return;
+  await endFact(store, key, "ReviewedAs");
+  if (seen !== undefined) await recordFact(store, key, "ReviewedAs", seen);
+}
+
+/** Records no approval. That is judged like any other when its signal arrives. */
 export async function issueApprovalSignal(
   context: RequestContext,
   plan: string,

@@ -85,11 +85,11 @@ function predatesLoss({ losses: { latest } }: GraphStore, approval: Approval): b
 
 async function readFacts(store: GraphStore, view: PlanView): Promise<PlanFacts> {
   const { plan } = view.plan;
-  const waitDropped = await factOf(store, plan, "WaitDropped");
-  if (view.state === PlanState.applied) return { waitDropped };
+  const writeDropped = await factOf(store, plan, "WriteDropped");
+  if (view.state === PlanState.applied) return { writeDropped };
   const revert = view.state === PlanState.partial ? appliedRevert(await store.planIndex(), plan) : undefined;
   return {
-    waitDropped,
+    writeDropped,
     spoiled: await factOf(store, plan, "Spoiled"),
     overdue: await factOf(store, plan, "Overdue"),
     stopped: await factOf(store, plan, "Stopped"),

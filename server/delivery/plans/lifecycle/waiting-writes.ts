@@ -52,7 +52,7 @@ export async function recordDroppedWaits(
       const plans = await requestingPlans(store, before, device);
       // If it still waits, only the newest edit was undone.
       for (const plan of after !== undefined && waitingDevices(after).includes(device) ? plans.slice(0, 1) : plans)
-        await recordFact(store, (await store.plan(plan))?.plan.step?.procedure ?? plan, "WaitDropped", message);
+        await recordFact(store, (await store.plan(plan))?.plan.step?.procedure ?? plan, "WriteDropped", message);
     }
 }
 

@@ -3,7 +3,7 @@ import type { PlanView } from "../../../../graph/plans/plan-view.ts";
 import { writeFacts } from "../../../../graph/plans/write-facts.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import type { WriteAtRisk } from "../../../../plan/lifecycle/change.ts";
-import { unsavedState } from "../../transactions/save-state.ts";
+import { unsavedState } from "../../../inventory/transactions/save-state.ts";
 import { waitingWrites } from "./waiting-writes.ts";
 
 /** Longer than the retries of the workflow `saveDevice`. A lost workflow must not leave a change pending. */
@@ -17,10 +17,11 @@ export async function writesAtRisk(store: GraphStore, plans: ReadonlySet<string>
   const writes: WriteAtRisk[] = [];
   for (const write of (await waitingWrites(store)).filter(isAsked))
     writes.push({ ...write, name: (await store.device(write.device))?.name ?? write.device });
+  const lost = (await writeFacts(store, "Lost")).filter(isAsked);
   for (const { plan, device, message, since } of (await writeFacts(store, "Unsaved")).filter(isAsked)) {
     const record = await store.device(device);
-    // With `--no-save`, a user has stated that it need not be saved.
-    if (record === undefined || record.state === "removed" || record.save === false) continue;
+    if (record === undefined || record.state === "removed") continue;
+    if (lost.some((each) => each.plan === plan && each.device === device)) continue;
     const latest = await unsavedState(store, device);
     const retriedUntil = latest?.hasFailed === true ? since + SAVE_RETRIES_MS : undefined;
     writes.push({
@@ -31,7 +32,7 @@ export async function writesAtRisk(store: GraphStore, plans: ReadonlySet<string>
       retriedUntil,
     });
   }
-  for (const { plan, device, message } of (await writeFacts(store, "RolledBack")).filter(isAsked)) {
+  for (const { plan, device, message } of lost) {
     const record = await store.device(device);
     if (record !== undefined && record.state !== "removed")
       writes.push({ plan, device, name: record.name, message, isLost: true });
@@ -44,7 +45,7 @@ export async function plansAtRisk(store: GraphStore): Promise<readonly PlanView[
   const index = await store.planIndex();
   const writes = [
     ...(await writeFacts(store, "Unsaved")),
-    ...(await writeFacts(store, "RolledBack")),
+    ...(await writeFacts(store, "Lost")),
     ...(await waitingWrites(store)),
   ];
   const plans = writes.map(({ plan }) => index.get(plan)?.plan.step?.procedure ?? plan);

@@ -2,8 +2,9 @@ import { ANOTHER_PLAN, isUnmanagedChange } from "../../../../plan/finding.ts";
 import type { PlanDirection, PlanSection } from "../../../../plan/documents/plan-document.ts";
 import type { ServerContext } from "../../../inventory/server-context.ts";
 import { hasChangedGoal } from "../staleness/changed-goals.ts";
-import { noteRollbacks } from "../../transactions/late-rollbacks.ts";
-import { DRIFT, recordCondition } from "../../../inventory/devices/record-condition.ts";
+import { reviewWrites } from "../../transactions/lost-writes.ts";
+import { recordComparison } from "../../transactions/record-comparison.ts";
+import { DRIFT } from "../../../inventory/devices/record-condition.ts";
 
 /**
  * Ends a device's `in sync` when planning finds drift. Planning reads without a lock, so it never sets `in sync`, and
@@ -21,10 +22,10 @@ export async function recordDriftAtPlanning(
     findings.some(isUnmanagedChange) ||
     (direction === "enforce" && operations.length > 0);
   if (!hasDrift || store.transactions.unresolved(device) !== undefined) return;
-  const known = await store.condition({ kind: "device", id: device }, "InSync");
-  if (known?.status !== "true" || known.describes !== "current") return;
   const revision = await store.currentRevision();
   if (await hasChangedGoal(context, { device, goalAfter: goalBefore, revision })) return;
-  await noteRollbacks(context, device, observation);
-  await recordCondition(store, { id: device, ...DRIFT, revision, observation });
+  const known = await store.condition({ kind: "device", id: device }, "InSync");
+  if (known?.status === "true" && known.describes === "current")
+    await recordComparison(context, { id: device, ...DRIFT, revision, observation });
+  else await reviewWrites(context, { device, observation });
 }

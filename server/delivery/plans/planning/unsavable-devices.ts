@@ -3,6 +3,8 @@ import type { StorePlanRequest } from "../../../../contract/activities/plan.ts";
 import type { DiscoveryDocument } from "../../../../contract/module-documents.ts";
 import { readFormat } from "../../../../graph/documents/typed-documents.ts";
 import type { DeviceRecord } from "../../../../graph/journal/device-record.ts";
+import { isSaveWaived } from "../../../../plan/device/profile/write-rules.ts";
+import { isAlreadyOnDevice } from "../../../../plan/finding.ts";
 import { deviceReason } from "../../../../plan/review/reason.ts";
 import { namesText } from "../../../../plan/text/value-text.ts";
 import { FailureType } from "../../../../contract/failure.ts";
@@ -36,17 +38,18 @@ export async function refuseUnsavable(
   { follows, sections, unread = [] }: Writes,
 ): Promise<void> {
   if (follows !== undefined) return;
-  const written: readonly { readonly device: string; readonly section?: string }[] = [
-    ...sections.filter(({ operations }) => operations > 0),
+  const planned: readonly { readonly device: string; readonly section?: string }[] = [
+    ...sections,
     ...unread.map((device) => ({ device })),
   ];
   const names = new Set<string>();
-  for (const { device, section } of written) {
+  for (const { device, section } of planned) {
     const record = await context.device(device);
     if (!(await lacksStatement(context, record))) continue;
+    const stored = section === undefined ? undefined : await storedSection(context.store, section);
+    if (stored?.operations.length === 0 && !isAlreadyOnDevice(stored)) continue;
     // The read is newer than the report of the last contact.
-    const isSaved = section !== undefined && (await storedSection(context.store, section)).write?.saving === "saved";
-    if (!isSaved) names.add(record.name);
+    if (stored?.write?.saving !== "saved") names.add(record.name);
   }
   if (names.size === 0) return;
   const sorted = [...names].sort();
@@ -58,9 +61,9 @@ export async function refuseUnsavable(
 
 async function lacksStatement(context: ServerContext, device: DeviceRecord): Promise<boolean> {
   const { save, commitClass, discovery } = device;
-  if (save === false || commitClass === "read-only") return false;
-  const method = context.profileOf(device).save;
-  if (method === "by-commit" || method === "not-needed") return false;
+  const profile = context.profileOf(device);
+  const method = profile.save;
+  if (isSaveWaived(save, profile) || commitClass === "read-only" || method === "by-commit") return false;
   if (method === "none") return true;
   if (discovery === undefined) return false;
   return (await readFormat<DiscoveryDocument>(context.read, discovery, "tenure-discovery/1")).saveMethod === "none";

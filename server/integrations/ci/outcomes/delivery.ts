@@ -22,8 +22,8 @@ export interface Delivery {
   /** There are late devices, and no device has the change yet. */
   readonly unsent?: true | undefined;
   /** Why the change is pending on a device that is not late: Tenure retries a save, or a resource waits. */
-  readonly unsaved?: string | undefined;
-  /** `unsaved` is only about resources that wait. */
+  readonly pendingReason?: string | undefined;
+  /** `pendingReason` is only about resources that wait. */
   readonly onlyWaits?: true | undefined;
   /** Why a plan that was applied needs a person. */
   readonly incomplete?: string | undefined;
@@ -59,7 +59,9 @@ async function risksOf(store: GraphStore, plans: readonly PlanView[]): Promise<D
   }
   if (pending.length === 0) return {};
   const saves = pending.filter(({ waits }) => !waits);
-  return saves.length === 0 ? { unsaved: risksText(pending), onlyWaits: true } : { unsaved: risksText(saves) };
+  return saves.length === 0
+    ? { pendingReason: risksText(pending), onlyWaits: true }
+    : { pendingReason: risksText(saves) };
 }
 
 async function unreachedText(store: GraphStore, view: PlanView): Promise<string | undefined> {

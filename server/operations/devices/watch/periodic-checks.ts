@@ -1,8 +1,9 @@
 /** Chooses the devices for the drift checks that the server makes without a watch. */
 import { z } from "zod";
 import type { DriftWatch } from "../../../../contract/api/devices/watches.ts";
-import type { GraphStore } from "../../../../graph/store.ts";
 import { durationSetting } from "../../../../runtime/setting-schemas.ts";
+import { timersToCheck } from "../../../delivery/transactions/lost-writes.ts";
+import type { ServerContext } from "../../../inventory/server-context.ts";
 import { importedDevices, watchedDevices } from "./watched-devices.ts";
 
 /** The `drift` section of `config.yaml`. `every` yields milliseconds, or undefined for `off`. */
@@ -31,21 +32,24 @@ export function dueDevices(ages: ReadonlyMap<string, number>, everyMs: number): 
 }
 
 export class PeriodicChecks {
-  readonly #store: GraphStore;
+  readonly #context: Pick<ServerContext, "store" | "timing">;
   readonly #everyMs: number;
   /** On the monotonic clock, so that a step of the time of day starts no round. */
   #lastRound = performance.now();
   /** A check that ends before its read records no time, and would be the oldest in every round. */
   readonly #requested = new Map<string, number>();
 
-  constructor(store: GraphStore, everyMs: number) {
-    this.#store = store;
+  constructor(context: Pick<ServerContext, "store" | "timing">, everyMs: number) {
+    this.#context = context;
     this.#everyMs = everyMs;
   }
 
-  /** Empty between rounds. Leaves out paused devices, and those that a watch reads at least as often. */
+  /**
+   * Empty between rounds. Leaves out paused devices, and those that a watch reads at least as often. A device is also
+   * due after the end of a rollback timer, because it may have ignored the confirm.
+   */
   async due(watches: readonly DriftWatch[]): Promise<readonly string[]> {
-    const store = this.#store;
+    const { store } = this.#context;
     const everyMs = this.#everyMs;
     if (performance.now() - this.#lastRound < everyMs / ROUNDS || !store.graph.isAvailable()) return [];
     this.#lastRound = performance.now();
@@ -53,16 +57,19 @@ export class PeriodicChecks {
       store,
       watches.filter((watch) => watch.everyMs <= everyMs),
     );
-    const devices = (await importedDevices(store)).filter(({ id, state }) => state === "managed" && !watched.has(id));
+    const managed = (await importedDevices(store)).filter(({ state }) => state === "managed").map(({ id }) => id);
     const { now } = store.clock.history();
-    const due = dueDevices(new Map(devices.map(({ id }) => [id, this.#ageOf(id, now)])), everyMs);
+    const ages = new Map(managed.filter((id) => !watched.has(id)).map((id) => [id, this.#ageOf(id, now)]));
+    const timers = await timersToCheck(this.#context, now - everyMs);
+    const afterTimer = managed.filter((id) => this.#ageOf(id, now) > now - (timers.get(id) ?? -Infinity));
+    const due = [...new Set([...dueDevices(ages, everyMs), ...afterTimer])];
     for (const device of due) this.#requested.set(device, now);
     return due;
   }
 
   /** The time since the last attempt. */
   #ageOf(device: string, now: number): number {
-    const { comparedAt, failedAt } = this.#store.running.reads.all.get(device) ?? {};
+    const { comparedAt, failedAt } = this.#context.store.running.reads.all.get(device) ?? {};
     const times = [comparedAt, failedAt].flatMap((time) => (time === undefined ? [] : Date.parse(time)));
     return Math.min(...[...times, this.#requested.get(device) ?? 0].map((time) => Math.abs(now - time)));
   }

@@ -13,7 +13,8 @@ import { WatchRegistry } from "./watch-registry.ts";
 import { type WatchedDevice, devicesBeingChanged, importedDevices, watchedDevices } from "./watched-devices.ts";
 import { recordSkippedChecks } from "../../../inventory/disk/skipped-checks.ts";
 
-interface WatchOptions extends Pick<RequestContext, "store" | "temporal" | "tasks" | "referenceOf" | "readMemory"> {
+interface WatchOptions
+  extends Pick<RequestContext, "store" | "timing" | "temporal" | "tasks" | "referenceOf" | "readMemory"> {
   readonly schedules: WatchSchedules;
   /** The interval of the checks that need no watch. Undefined: there are none. */
   readonly everyMs: number | undefined;
@@ -48,7 +49,7 @@ export class WatchService {
     await this.registry.load();
     const { store, everyMs } = this.#options;
     store.running.reads.schedule = { everyMs, watches: () => this.registry.watches };
-    const periodic = everyMs === undefined ? undefined : new PeriodicChecks(store, everyMs);
+    const periodic = everyMs === undefined ? undefined : new PeriodicChecks(this.#options, everyMs);
     let hasSchedules = false;
     return this.#options.tasks.start("drift-checks", async () => {
       await recordSkippedChecks(store);

@@ -9,12 +9,14 @@
 import type { SaveResult } from "../../../contract/transaction-record.ts";
 import type { DeviceLock, SaveReport } from "../../../contract/activities/transaction.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
-import { deviceOfPlan, endFact, recordFact } from "../../../graph/plans/plan-facts.ts";
-import { writeFacts } from "../../../graph/plans/write-facts.ts";
+import { deviceOfPlan, endFact, factOf, recordFact } from "../../../graph/plans/plan-facts.ts";
+import { plansWithFact, writeFacts } from "../../../graph/plans/write-facts.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { OpenDevice } from "../../../graph/transactions/transaction-journal.ts";
-import { clearCondition, setCondition } from "../../inventory/transactions/device-conditions.ts";
-import { mayKeepWrite } from "../../inventory/transactions/device-progress.ts";
+import { isSaveWaived } from "../../../plan/device/profile/write-rules.ts";
+import type { ServerContext } from "../server-context.ts";
+import { clearCondition, setCondition } from "./device-conditions.ts";
+import { mayKeepWrite, outcomeOf } from "./device-progress.ts";
 
 /** The audit action for a plan whose last device was saved after the plan had ended. */
 export const PLAN_SAVED = "plan.saved";
@@ -48,22 +50,53 @@ async function recordSaving(store: GraphStore, device: string, result: SaveResul
     });
 }
 
-/** A save covers every earlier write to the device. */
+/** A save covers every earlier write to the device. One that it no longer holds stays `Lost`. */
 async function endUnsavedWrites(store: GraphStore, device: string): Promise<void> {
-  const ended = (await writeFacts(store, "Unsaved")).filter((each) => each.device === device);
-  for (const { plan } of ended) {
+  for (const plan of await plansWithFact(store, "Unsaved", device)) {
     await endFact(store, deviceOfPlan(plan, device), "Unsaved");
-    const isLast = !(await writeFacts(store, "Unsaved")).some((each) => each.plan === plan);
-    if (isLast && (await store.plan(plan))?.state === PlanState.applied)
-      await store.audit.record({ action: PLAN_SAVED, result: "ok", subject: plan });
+    await announceIfSaved(store, plan);
+    const procedure = (await store.plan(plan))?.plan.step?.procedure;
+    if (procedure !== undefined) await announceIfSaved(store, procedure);
   }
 }
 
+async function announceIfSaved(store: GraphStore, plan: string): Promise<void> {
+  const index = await store.planIndex();
+  const risks = [...(await writeFacts(store, "Unsaved")), ...(await writeFacts(store, "Lost"))];
+  if (risks.some((each) => each.plan === plan || index.get(each.plan)?.plan.step?.procedure === plan)) return;
+  if (
+    (await store.plan(plan))?.state === PlanState.applied &&
+    (await factOf(store, plan, "WriteDropped")) === undefined
+  )
+    await store.audit.record({ action: PLAN_SAVED, result: "ok", subject: plan });
+}
+
+/** For a change that another plan may have brought to the device: it is unsaved for as long as that plan is. */
+export async function inheritUnsaved(store: GraphStore, plan: string, device: string): Promise<void> {
+  const unsaved = (await writeFacts(store, "Unsaved")).find((each) => each.device === device);
+  if (unsaved !== undefined) await recordFact(store, deviceOfPlan(plan, device), "Unsaved", unsaved.message);
+}
+
+/** True if a user has stated that the device need not be saved. No write to it counts as unsaved then. */
+export async function endWaivedSaves(context: ServerContext, device: string): Promise<boolean> {
+  const { store } = context;
+  const record = await context.device(device);
+  if (!isSaveWaived(record.save, context.profileOf(record))) return false;
+  await endUnsavedWrites(store, device);
+  await clearCondition(store, device, { type: NOT_SAVED, reason: "NotNeeded", message: "it need not be saved" });
+  return true;
+}
+
 /** Records the result of a transaction's save, or that it left a write on the device and never came to save it. */
-export async function recordSaveState(store: GraphStore, { record: header, progress }: OpenDevice): Promise<void> {
-  const { device, state, outcome, saving, savesByCommit, reference } = progress;
+export async function recordSaveState(
+  store: GraphStore,
+  { record: header, progress }: OpenDevice,
+  { isWaived = false }: { readonly isWaived?: boolean } = {},
+): Promise<void> {
+  const { device, state, saving, savesByCommit, reference } = progress;
   await recordLostSavers(store, progress);
-  if (outcome?.kind === "applied" && saving !== undefined) {
+  if (isWaived) return;
+  if (saving !== undefined && outcomeOf(header, progress).kind === "applied") {
     await recordSaving(store, device, saving);
     // With the other results, the review has said that the change is not saved.
     if (saving.kind === "failed" || saving.kind === "withheld")

@@ -1,0 +1,146 @@
+/**
+ * Whether a device still holds the changes that it has applied. It loses an unsaved change in a reboot. It can also
+ * acknowledge a confirm and keep its timer, which only a read after the timer's end shows.
+ */
+import type { TransactionTiming } from "../../../contract/workflows/transaction.ts";
+import { readObservation } from "../../../graph/documents/typed-documents.ts";
+import { deviceOfPlan, endFact, recordFact } from "../../../graph/plans/plan-facts.ts";
+import { plansWithFact } from "../../../graph/plans/write-facts.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+import { touchedBy } from "../../../plan/apply/touched.ts";
+import { heldState, verifyExpected } from "../../../plan/apply/verify-change.ts";
+import type { PlanSection } from "../../../plan/documents/plan-document.ts";
+import { isAdoptedDrift } from "../../../plan/finding.ts";
+import { appliedDevices, unlessPruned } from "../../base/stored/stored-plan.ts";
+import { compareStoredRead } from "../../inventory/devices/comparable-goal.ts";
+import type { ServerContext } from "../../inventory/server-context.ts";
+import { rollbackDeadline } from "../../inventory/transactions/device-progress.ts";
+import { inheritUnsaved } from "../../inventory/transactions/save-state.ts";
+import { type DeviceSection, loadBeside, meets, placeOf, placesOf, sectionFor } from "./section-read.ts";
+
+const SEARCHED_PLANS = 1000;
+const ROLLED_BACK = "since its confirm, perhaps to its rollback timer";
+const NEVER_SAVED = "before it was saved, perhaps in a reboot";
+
+export interface DeviceRead {
+  readonly device: string;
+  /** Its digest. */
+  readonly observation: string;
+  /** The read matches desired state. */
+  readonly isInSync?: boolean;
+}
+
+interface Holding {
+  /** `lost`: desired state still has what the device lacks. `dropped`: neither has it. */
+  readonly kind: "held" | "lost" | "dropped";
+  /** The device is as before the change. */
+  readonly isPrevious: boolean;
+}
+
+/** Judges the unsaved and the lost changes of the device. Call it before a save or a comparison of the read is recorded. */
+export async function reviewWrites(context: ServerContext, read: DeviceRead): Promise<void> {
+  const { store } = context;
+  const { device } = read;
+  const lost = await plansWithFact(store, "Lost", device);
+  for (const plan of new Set([...lost, ...(await plansWithFact(store, "Unsaved", device))])) {
+    const holding = await unlessPruned(holdingOf(context, plan, read));
+    if (holding?.kind === "lost") await recordLoss(context, plan, device, NEVER_SAVED);
+    else if (holding?.kind === "dropped") {
+      // A later change may replace an unsaved one, and a procedure undoes its temporary steps.
+      const isUndone = holding.isPrevious && (await store.plan(plan))?.plan.step === undefined;
+      if (lost.includes(plan) || isUndone) await recordDrop(context, plan, device);
+    } else if (lost.includes(plan) && (holding !== undefined || read.isInSync === true)) {
+      await inheritUnsaved(store, plan, device);
+      await endFact(store, deviceOfPlan(plan, device), "Lost");
+    }
+  }
+}
+
+/** For a read that shows drift, before its comparison is recorded. Only the first after a timer's end can blame it. */
+export async function findRollbacks(context: ServerContext, read: DeviceRead): Promise<void> {
+  const { store, timing } = context;
+  const { device } = read;
+  const comparedAt = store.running.reads.all.get(device)?.comparedAt;
+  if (comparedAt === undefined) return;
+  for (const { plan } of await endedTimers(store, timing, Date.parse(comparedAt))) {
+    const own = await unlessPruned(sectionFor(store, plan, device));
+    if (own === undefined || !hasTimer(own) || !(await appliedDevices(store, plan)).has(device)) continue;
+    const holding = await unlessPruned(holdingOf(context, plan, read));
+    if (holding?.kind === "lost" && holding.isPrevious) await recordLoss(context, plan, device, ROLLED_BACK);
+  }
+}
+
+/**
+ * By device id, the end of the last rollback timer that has ended since `since`. Only for changes that have a check:
+ * the others cannot affect traffic, and wait for the device's next read.
+ */
+export async function timersToCheck(
+  { store, timing }: Pick<ServerContext, "store" | "timing">,
+  since: number,
+): Promise<ReadonlyMap<string, number>> {
+  const ends = new Map<string, number>();
+  for (const { plan, end } of await endedTimers(store, timing, since))
+    for (const device of await appliedDevices(store, plan)) {
+      const own = ends.has(device) ? undefined : await unlessPruned(sectionFor(store, plan, device));
+      if (own !== undefined && hasTimer(own) && isChecked(own.section)) ends.set(device, end);
+    }
+  return ends;
+}
+
+function isChecked({ state, checks }: PlanSection): boolean {
+  return (state ?? checks) !== undefined;
+}
+
+function hasTimer({ section, options }: DeviceSection): boolean {
+  return section.operations.length > 0 && section.write?.commitClass !== "direct" && options.test === undefined;
+}
+
+/** Newest first. Times are epoch milliseconds. */
+async function endedTimers(
+  store: GraphStore,
+  timing: TransactionTiming,
+  since: number,
+): Promise<readonly { readonly plan: string; readonly end: number }[]> {
+  const { now } = store.clock.history();
+  return (await store.planIndex()).classes
+    .newestFirst("written")
+    .take(SEARCHED_PLANS)
+    .filter(({ plan }) => plan.operations > 0 && plan.isProcedure !== true)
+    .map(({ plan, latest }) => ({ plan: plan.plan, end: rollbackDeadline(timing, Date.parse(latest.time)) }))
+    .filter(({ end }) => since < end && end <= now)
+    .toArray();
+}
+
+/** Undefined if the read cannot be compared with the plan, or with desired state. */
+async function holdingOf(context: ServerContext, plan: string, read: DeviceRead): Promise<Holding | undefined> {
+  const own = await sectionFor(context.store, plan, read.device);
+  // A device test undoes its own change.
+  if (own === undefined || own.options.test !== undefined) return undefined;
+  const loaded = await loadBeside(context, own.section, await readObservation(context.read, read.observation));
+  if (loaded === undefined) return undefined;
+  const { base, live } = loaded;
+  const isWritten = touchedBy(base.operations);
+  const isAdopted = meets(own.section.findings.filter(isAdoptedDrift).flatMap(placesOf));
+  const missing = verifyExpected(base, live).mismatches.filter((each) => isWritten(each) || isAdopted(placeOf(each)));
+  if (missing.length === 0) return { kind: "held", isPrevious: false };
+  const isPrevious = heldState(base, live) === "previous";
+  if (read.isInSync === true) return { kind: "dropped", isPrevious };
+  const compared = await compareStoredRead(context, read.observation, await context.store.currentRevision());
+  if (compared === undefined) return undefined;
+  const isWanted = missing.map(placeOf).some(meets(compared.operations.map(placeOf)));
+  return { kind: isWanted ? "lost" : "dropped", isPrevious };
+}
+
+async function recordLoss(context: ServerContext, plan: string, device: string, when: string): Promise<void> {
+  const { name } = await context.device(device);
+  const message = `it has lost the change ${when}. To send it again, run: tenure plan create --device ${name} --direction enforce`;
+  await recordFact(context.store, deviceOfPlan(plan, device), "Lost", message);
+}
+
+async function recordDrop(context: ServerContext, plan: string, device: string): Promise<void> {
+  const { store } = context;
+  const { name } = await context.device(device);
+  const change = (await store.plan(plan))?.plan.step?.procedure ?? plan;
+  await recordFact(store, change, "WriteDropped", `${name} did not keep it, and desired state no longer has it`);
+  for (const type of ["Lost", "Unsaved"] as const) await endFact(store, deviceOfPlan(plan, device), type);
+}
