@@ -357,13 +357,13 @@ export const AREAS: readonly Area[] = [
     tests: [
       ...tests(
         "pipeline",
-        "credentials device-lists device-test export inventory literal-secrets missing-key next-credentials planted-secrets running-history",
+        "credentials device-lists device-test export inventory literal-secrets missing-key next-credentials running-history",
       ),
       ...tests("pipeline", "equal-devices fingerprints periodic-checks planning-windows"),
       ...tests("peers", "vault"),
       ...tests("integration/activities", "contact-device rotate-key running-versions unchanged-devices"),
       ...tests("integration/api", "api-devices"),
-      ...tests("integration/pipeline", "pipeline-drift-watch pipeline-key-rotation pipeline-secrets"),
+      ...tests("integration/pipeline", "pipeline-drift-watch pipeline-key-rotation pipeline-secrets planted-secrets"),
     ],
     story: tests("pipeline", "inventory"),
   },

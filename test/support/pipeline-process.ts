@@ -29,6 +29,7 @@ export async function startWorkerProcess(options: {
   readonly folder: string;
   readonly temporal: string;
   readonly role?: Role | undefined;
+  readonly keepsLog?: boolean | undefined;
   readonly env: Readonly<Record<string, string>>;
 }): Promise<WorkerProcess> {
   const program = builtProgram("test/support/pipeline-worker.ts");
@@ -38,12 +39,12 @@ export async function startWorkerProcess(options: {
     {
       execArgv: [...CPU_TUNING],
       stdio: ["ignore", "ignore", "pipe", "ipc"],
-      env: { ...process.env, TENURE_LOG: "warn", ...options.env },
+      env: { ...process.env, TENURE_LOG: options.keepsLog ? "info" : "warn", ...options.env },
     },
   );
   let errors = "";
   child.stderr?.setEncoding("utf8").on("data", (text: string) => {
-    errors = (errors + text).slice(-KEPT_OUTPUT);
+    errors = (errors + text).slice(options.keepsLog ? 0 : -KEPT_OUTPUT);
   });
   const ended = new Promise<string>((resolve) => {
     child.once("exit", (code, signal) => {

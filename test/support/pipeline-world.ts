@@ -50,6 +50,8 @@ export interface WorldOptions {
   readonly skipsPauses?: boolean;
   /** `file` lets `restartTemporal` keep the workflows. Default: memory. */
   readonly temporalStorage?: "memory" | "file";
+  /** The worker process logs at its default level, and `errors()` has all of it. */
+  readonly keepsLog?: boolean;
   /** `graph`: the test starts the other workers itself. */
   readonly role?: "graph" | "all";
   /** Who acts. */
@@ -246,7 +248,7 @@ interface Host extends Pick<World, "temporal" | "restartTemporal" | "idle" | "fi
   readonly start: () => Promise<WorkerProcess>;
 }
 
-async function onTemporal(folder: string, { temporalStorage, role }: WorldOptions): Promise<Host> {
+async function onTemporal(folder: string, { temporalStorage, role, keepsLog }: WorldOptions): Promise<Host> {
   let temporalLog = "";
   const server: StartDevServerOptions = {
     onOutput: (text) => {
@@ -264,6 +266,7 @@ async function onTemporal(folder: string, { temporalStorage, role }: WorldOption
       startWorkerProcess({
         folder,
         role,
+        keepsLog,
         temporal: temporal.address,
         env: { ...CREDENTIALS_ENV, TENURE_TEMPORAL_UI: temporal.uiUrl },
       }).catch((error: unknown): never => {

@@ -6,7 +6,8 @@ import { dirname, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../../runtime/package-root.ts";
-import { keepRunning } from "../../support/examples/lab.ts";
+import { type Running, keepRunning } from "../../support/examples/lab.ts";
+import { plantInExampleNetwork, watchSecrets } from "../../support/examples/planted.ts";
 import { withDigest } from "../../support/examples/steps.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 import { expectQuiet } from "../../support/plan-text.ts";
@@ -15,9 +16,9 @@ function spawnShell(script: string) {
   return spawn("sh", ["-c", `exec 2>&1\n${script}`], { stdio: ["ignore", "pipe", "inherit"] });
 }
 
-/** Runs until the test ends. Returns the output up to the text `ready`. */
-async function start(script: string, ready: string): Promise<string> {
-  return (await keepRunning(spawnShell(script), ready)).output;
+/** Runs until the test ends. Resolves at the text `ready`. */
+function start(script: string, ready: string): Promise<Running> {
+  return keepRunning(spawnShell(script), ready);
 }
 
 async function shell(script: string): Promise<{ readonly code: number | null; readonly output: string }> {
@@ -27,7 +28,7 @@ async function shell(script: string): Promise<{ readonly code: number | null; re
 }
 
 /** A `diff` block edits the file that the text before it names. */
-async function follow(guide: string, setup: string, folder = ""): Promise<readonly string[]> {
+async function follow(guide: string, setup: string, folder = "", onStart = async (_program: Running): Promise<void> => {}): Promise<readonly string[]> {
   const blocks = [...guide.matchAll(/(?:`(\S+)`:\n\n```diff|```sh)\n(.*?)\n```/gsu)];
   expect(blocks.flatMap(([, , block]) => block.split("\n")).length).toBeGreaterThan(10);
   const outputs: string[] = [];
@@ -40,7 +41,7 @@ async function follow(guide: string, setup: string, folder = ""): Promise<readon
     for (const command of block.split("\n")) {
       const shown = /[#;] shows (.*)/u.exec(command)?.[1] ?? "";
       if (command.includes("# keeps running")) {
-        await start(`${setup}exec ${command}`, shown);
+        await onStart(await start(`${setup}exec ${command}`, shown));
         continue;
       }
       const [, plan = "", digest = ""] = /tenure approve (\S+) --digest (\w+)/u.exec(outputs.at(-1) ?? "") ?? [];
@@ -56,21 +57,29 @@ async function follow(guide: string, setup: string, folder = ""): Promise<readon
 
 const WITH_TENURE = `export PATH='${join(packageRoot, "bin")}:${dirname(process.execPath)}':"$PATH"\n`;
 
-test("the tutorial reaches an applied commit within 15 commands, and undoes a good and a bad change", async () => {
+test("the tutorial reaches an applied commit within 15 commands, undoes a good and a bad change, and leaks no secret", async () => {
   const page = readFileSync(join(packageRoot, "docs/tutorial.md"), "utf8");
   expect(page.split("## Check it")[0].match(/^ *(npm|tenure|git) /gmu).length).toBeLessThanOrEqual(15);
   const [folder, home] = [testFolder(), testFolder()];
   writeFileSync(join(home, "gitconfig"), "[user]\nname = engineer\nemail = engineer@example.net\n");
   const setup = `cd '${folder}'\nunset TEMPORAL_ADDRESS\nexport TENURE_HOME='${home}/data' GIT_CONFIG_GLOBAL='${home}/gitconfig'\n`;
-  const outputs = await follow(page, WITH_TENURE + setup, folder);
+  const secrets = await watchSecrets(join(home, "data"));
+  secrets.addWebhook();
+  const programs: Running[] = [];
+  const controlled = page.replace(/^tenure simulate /mu, "$&--control ");
+  const outputs = await follow(controlled, WITH_TENURE + setup, folder, async (program) => {
+    programs.push(program);
+    await plantInExampleNetwork(program.output);
+  });
   const rename = outputs.find((output) => output.includes("8 changes on 8 devices"))!;
   expectQuiet(rename.slice(rename.indexOf("Change p-")), '"printers" -> "print-room"');
   expect(outputs.join()).not.toMatch(/not identified|cannot identify/u);
+  await secrets.expectNoLeak(folder, () => programs.map((each) => each.log()).join(""));
 });
 
 /** Starts a lab of the demo, which must name this page. Returns the lines that it prints for a second terminal. */
 async function startDemo(flag: string, page: string): Promise<string> {
-  const output = await start(
+  const { output } = await start(
     `${WITH_TENURE}exec node '${join(packageRoot, "dist/client/demo/main.js")}' ${flag}`,
     page,
   );

@@ -1,5 +1,5 @@
 /**
- * Runs the examples of a manual page, compares their output, and follows the hints in it.
+ * Runs the examples of a manual page, compares their output, follows the hints in it, and then searches for secrets.
  * UPDATE_GOLDEN=1 rewrites the output that differs.
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -63,6 +63,7 @@ async function followSession({ start, devices, steps }: Session): Promise<readon
         await followHints(lab, output, isFollowed ? plans.resolved(next.command) : undefined);
     }
   }
+  await lab.expectNoLeak();
   return differences;
 }
 

@@ -8,6 +8,7 @@ import { onTestFinished } from "vitest";
 import { packageRoot } from "../../../runtime/package-root.ts";
 import { testFolder } from "../graph-bodies.ts";
 import type { Output } from "./output.ts";
+import { plantInExampleNetwork, watchSecrets, withPlantedShells } from "./planted.ts";
 
 export interface Lab {
   /** The home directory, which output shows as `~`. */
@@ -19,6 +20,16 @@ export interface Lab {
   /** The variables that the next command gets. */
   environment(): Promise<Readonly<Record<string, string>>>;
   restartServer(): Promise<void>;
+  /** Call it last: it adds a user. */
+  expectNoLeak(): Promise<void>;
+}
+
+export interface Running {
+  /** Up to the text that it was awaited for. */
+  readonly output: string;
+  /** All output so far. */
+  log(): string;
+  stop(): Promise<void>;
 }
 
 /** `control DEVICE METHOD PATH [BODY]` calls the control API of a simulated device. */
@@ -47,12 +58,18 @@ export async function startLab(devices: string): Promise<Lab> {
   const settings = [CONTROL];
   const shell = (script: string) =>
     spawn("bash", ["-c", [...settings, script].join("\n")], { cwd: folder, env, stdio: ["ignore", "pipe", "pipe"] });
-  const startServer = () => keepRunning(shell("exec tenure up 2>&1"), "tenure: ready");
+  const secrets = await watchSecrets(env.TENURE_HOME);
+  const servers: Running[] = [];
+  const startServer = async () => {
+    secrets.addWebhook();
+    servers.push(await keepRunning(shell("exec tenure up 2>&1"), "tenure: ready"));
+  };
 
   const control = devices.includes("--shell") ? "" : "--control";
-  const starting = keepRunning(shell(`exec tenure simulate ${control} ${devices} 2>&1`), "Simulating");
-  let [server] = await Promise.all([startServer(), starting]);
-  writeFileSync(join(home, "devices.txt"), (await starting).output);
+  const simulate = `exec tenure simulate ${control} ${withPlantedShells(devices, testFolder())} 2>&1`;
+  const [{ output: listing }] = await Promise.all([keepRunning(shell(simulate), "Simulating"), startServer()]);
+  writeFileSync(join(home, "devices.txt"), listing);
+  await plantInExampleNetwork(listing);
 
   return {
     home,
@@ -68,14 +85,15 @@ export async function startLab(devices: string): Promise<Lab> {
       return Object.fromEntries(variables.split("\0").map((each) => each.split(/=(.*)/su, 2)));
     },
     async restartServer() {
-      await server.stop();
-      server = await startServer();
+      await servers.at(-1).stop();
+      await startServer();
     },
+    expectNoLeak: () => secrets.expectNoLeak(folder, () => servers.map((each) => each.log()).join("")),
   };
 }
 
 /** Resolves when the program has printed `ready`. */
-export function keepRunning(child, ready: string): Promise<{ readonly output: string; stop(): Promise<void> }> {
+export function keepRunning(child, ready: string): Promise<Running> {
   const exited = once(child, "exit");
   const stop = async () => {
     child.kill("SIGINT");
@@ -86,7 +104,7 @@ export function keepRunning(child, ready: string): Promise<{ readonly output: st
   return new Promise((resolve, reject) => {
     child.stdout.setEncoding("utf8").on("data", (chunk) => {
       output += chunk;
-      if (output.includes(ready)) resolve({ output, stop });
+      if (output.includes(ready)) resolve({ output, log: () => output, stop });
     });
     child.once("close", () => reject(new Error(`The program ended before "${ready}":\n${output}`)));
   });

@@ -1,20 +1,17 @@
 /** With default settings, no secret of any kind can be read in what Tenure stores, logs, sends or shows a viewer. */
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { readApiAccess } from "../../runtime/api/api-access.ts";
-import { ShellSession } from "../../simulator/shell/shell-session.ts";
-import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
-import { readModules } from "../../simulator/simulator-config.ts";
-import { commandLine, linesService } from "../support/cli/lab.ts";
-import { send } from "../support/identity/api-with-users.ts";
-import { startReceiver } from "../support/identity/webhook-receiver.ts";
-import { startSite } from "../support/pipeline-site.ts";
-import { ciSet } from "../support/resources/ci-sets.ts";
-import { storedBytes } from "../support/stored-bytes.ts";
+import { ShellSession } from "../../../simulator/shell/shell-session.ts";
+import { ShellSimulator } from "../../../simulator/shell/shell-simulator.ts";
+import { readModules } from "../../../simulator/simulator-config.ts";
+import { commandLine, linesService } from "../../support/cli/lab.ts";
+import { startReceiver } from "../../support/identity/webhook-receiver.ts";
+import { startSite } from "../../support/pipeline-site.ts";
+import { ciSet } from "../../support/resources/ci-sets.ts";
+import { PLANTED, leaks, placesWith, readPlaces } from "../../support/secret-search.ts";
 
-const PLANTED = /planted-[\w-]*/gu;
 const LOGIN = { name: "admin", password: "planted-login" };
 const MODULE = `module box { yang-version 1.1; namespace "urn:box"; prefix b; container box {
   list user { key name; leaf name { type string; } leaf password { type string; } leaf note { type string; } }
@@ -44,15 +41,10 @@ interface GigabitEthernet0/1
  description see ftp://ops:planted-description@example.net
 `;
 
-function filesBelow(folder: string): readonly string[] {
-  const entries = readdirSync(folder, { recursive: true, withFileTypes: true });
-  return entries.filter((each) => each.isFile()).map((each) => join(each.parentPath, each.name));
-}
-
 test("planted secrets are imported, compared, written and backed up, and can be read nowhere", async () => {
   const outside = mkdtempSync(join(tmpdir(), "tenure-secrets-"));
   const receiver = await startReceiver();
-  const site = await startSite({ skipsPauses: true, config: { webhooks: [receiver.settings] } });
+  const site = await startSite({ engine: "temporal", temporalStorage: "file", keepsLog: true, config: { webhooks: [receiver.settings] } });
   site.atEnd(receiver.stop);
   onTestFinished(() => site.stop().finally(() => rmSync(outside, { recursive: true })));
   const cli = commandLine(site);
@@ -99,7 +91,7 @@ test("planted secrets are imported, compared, written and backed up, and can be 
   const put = await site.apply(await site.put(linesService("logins", "r1", rules)));
   const edited = await site.apply(await cli.plan("set r1 /box/identity ftp://ops:planted-edit@example.net"));
   expect([enforced, put, edited].map(({ state }) => state)).toEqual(["applied", "applied", "applied"]);
-  expect(r1.configXml("running").match(PLANTED)).toEqual(
+  expect(r1.configXml("running").match(/planted-[\w-]*/gu)).toEqual(
     expect.arrayContaining([
       "planted-password-old",
       "planted-hash-old",
@@ -115,32 +107,15 @@ test("planted secrets are imported, compared, written and backed up, and can be 
     { kind: "in-sync" },
     { kind: "in-sync" },
   ]);
-  await cli.ok(`admin backup ${join(outside, "backup")}`);
 
-  await site.api.post("/users", { name: "viewer", roles: ["viewer"] });
-  const { token } = await site.api.post<{ token: string }>("/tokens", { user: "viewer" });
-  const { address } = (await readApiAccess(site.folder))!;
-  const urls = [
-    ...["status", "diff?from=0&to=5", "search?text=example"],
-    ...["r1", "j1", "edge"].flatMap((name) =>
-      ["", "/config", "/blame", "/running/config"].map((end) => `devices/${name}${end}`),
-    ),
-    ...[enforced, put, edited].flatMap(({ plan }) => [`plans/${plan}`, `plans/${plan}/review`]),
-  ];
-  for (const url of urls) {
-    const { status, body } = await send(address, `GET /v1/${url}`, { token });
-    expect.soft(status, url).toBe(200);
-    shown.push(JSON.stringify(body));
-  }
+  const stored = await readPlaces({ dataFolder: site.folder, receiver, log: () => site.worker().errors() });
+  const places = new Map([...stored, ["commands", Buffer.from(shown.join("\n"))]]);
+  expect(leaks(places, [PLANTED])).toEqual([]);
 
-  const places = new Map([
-    ["replies", shown.join("\n")],
-    ["log", site.worker().errors()],
-    ["webhook", JSON.stringify(await receiver.accepted(3))],
-  ]);
-  for (const path of [site.folder, join(outside, "backup")].flatMap(filesBelow))
-    places.set(path, storedBytes(path).toString("latin1"));
-  expect(
-    [...places].flatMap(([place, text]) => [...new Set(text.match(PLANTED))].map((each) => `${each} in ${place}`)),
-  ).toEqual([]);
+  // The search finds what is no secret. Running history is always compressed.
+  const kindsWith = (text: string) => placesWith(places, text).map((place) => place.split("/", 2).join("/"));
+  expect(kindsWith("GigabitEthernet0/1")).toEqual(expect.arrayContaining(["data/documents", "backup/documents", "reply/v1"]));
+  expect(kindsWith((await site.show("edge")).id)).toEqual(expect.arrayContaining(["data/running", "backup/running"]));
+  expect(kindsWith(enforced.plan).join()).toMatch(/temporal\/.*webhook\//u);
+  expect(kindsWith('"msg"')).toContain("log");
 });
