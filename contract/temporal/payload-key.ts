@@ -2,6 +2,6 @@
 export interface PayloadKey {
   /** 32 bytes in base64. */
   readonly key: string;
-  /** When it was created, in epoch milliseconds. Only what Temporal recorded before then may be in clear text. */
+  /** In epoch milliseconds, by Temporal's clock. Only what Temporal recorded before then may be in clear text. */
   readonly since: number;
 }

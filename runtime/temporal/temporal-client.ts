@@ -109,7 +109,11 @@ export async function connectTemporal(options: TemporalClientOptions): Promise<T
 const PLANNING = ' AND WorkflowType IN ("changeService", "planAndApply", "previewProcedure")';
 
 export function runningQuery(scope: string): string {
-  return `TaskQueue = "${scoped(scope, TaskQueue.workflows)}" AND ExecutionStatus = "Running"`;
+  return `${workflowsQuery(scope)} AND ExecutionStatus = "Running"`;
+}
+
+export function workflowsQuery(scope: string): string {
+  return `TaskQueue = "${scoped(scope, TaskQueue.workflows)}"`;
 }
 
 async function running(client: Client, scope: string, filter = ""): Promise<readonly string[]> {

@@ -1,4 +1,7 @@
-/** The files and devices of a release fixture. It holds no keys: both are derived from public labels at run time. */
+/**
+ * The files and devices of a release fixture. Its secrets key and host key are derived from public labels at run time.
+ * It keeps the payload key, without which a server terminates the open workflows.
+ */
 import { execFileSync } from "node:child_process";
 import { createECDH, createHash, createPrivateKey } from "node:crypto";
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
@@ -33,7 +36,7 @@ export function packFixture(folder: string, archive: string): void {
   execFileSync("python3", ["-c", FOLD_LOG, database]);
   const placeholder = "/fixture".padEnd(folder.length, "-");
   writeFileSync(database, readFileSync(database, "latin1").replaceAll(folder, placeholder), "latin1");
-  const omitted = ["secret-keys", "signing-key", "payload-key.json", "api.json", "owner.json"].map(
+  const omitted = ["secret-keys", "signing-key", "api.json", "owner.json"].map(
     (name) => `--exclude=${name}`,
   );
   mkdirSync(dirname(archive), { recursive: true });

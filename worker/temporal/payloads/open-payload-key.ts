@@ -14,7 +14,7 @@ import { replaceFile } from "../../../graph/disk/files.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { ENCRYPTED, epochMs } from "../../../runtime/temporal/payloads/payload-codec.ts";
 import type { TemporalSettings } from "../../../runtime/temporal/settings.ts";
-import { ignoreClosed, runningQuery } from "../../../runtime/temporal/temporal-client.ts";
+import { ignoreClosed, runningQuery, workflowsQuery } from "../../../runtime/temporal/temporal-client.ts";
 import { withClient } from "../../../runtime/temporal/with-client.ts";
 
 const { History } = proto.temporal.api.history.v1;
@@ -52,8 +52,8 @@ function parseKey(file: string, bytes: Uint8Array): PayloadKey {
 }
 
 /**
- * Returns a time after all events of the open workflows, also if Temporal's clock is ahead of ours. Terminates the
- * workflows of a lost key, which could never continue. The server then treats them as lost by Temporal.
+ * Returns the time just after the last event of any workflow, by Temporal's clock alone. Terminates the workflows of a
+ * lost key, which could never continue. The server then treats them as lost by Temporal.
  */
 async function takeOver(client: Client, scope: string, logger: Logger): Promise<number> {
   let latest = 0;
@@ -65,5 +65,13 @@ async function takeOver(client: Client, scope: string, logger: Logger): Promise<
     logger.warn({ workflowId }, "the payload key of this workflow is lost; terminating it");
     await handle.terminate("Tenure lost its payload key").catch(ignoreClosed);
   }
-  return Math.max(Date.now(), latest + 1);
+  return afterClosed(client, scope, latest + 1);
+}
+
+/** A query replays a closed workflow, so its payloads must stay readable too. Temporal lists the latest first. */
+async function afterClosed(client: Client, scope: string, since: number): Promise<number> {
+  const query = `${workflowsQuery(scope)} AND CloseTime >= "${new Date(since).toISOString()}"`;
+  for await (const { closeTime } of client.workflow.list({ query, pageSize: 1 }))
+    if (closeTime !== undefined) return afterClosed(client, scope, Math.max(since, closeTime.getTime()) + 1);
+  return since;
 }
