@@ -130,11 +130,7 @@ export type ServiceStatus =
   { readonly kind: "consistent" } | { readonly kind: "inconsistent"; readonly because: readonly Inconsistency[] };
 
 /** A definition document as stored: canonical JSON text of the document, and where its current form came in. */
-export interface DefinitionState {
-  readonly name: string;
-  readonly version: string;
-  /** Digest of the canonical document. */
-  readonly document: string;
+export interface DefinitionState extends DefinitionWrite {
   readonly revision: number;
 }
 
@@ -220,7 +216,10 @@ export type ServiceWrite =
 export interface DefinitionWrite {
   readonly name: string;
   readonly version: string;
+  /** Digest of the canonical document. */
   readonly document: string;
+  /** The digests of its present and earlier texts that a browser without users wrote. `auth.secretRefs` applies to them. */
+  readonly limitedTexts?: readonly string[];
 }
 
 export interface StatusWrite {

@@ -297,10 +297,10 @@ function numberedStatus(status: ServiceStatus, revision: number): ServiceStatus 
 function definitionRows({ entry, body, prior, overflow }: RevisionInput) {
   const ended: UpdateRow<"Definition">[] = [];
   const started: NodeRow<"Definition">[] = [];
-  for (const { name, version, document } of body.definitions) {
+  for (const { name, version, document, limitedTexts } of body.definitions) {
     const earlier = prior.definitions.get(name);
     if (earlier !== undefined) ended.push({ id: earlier, valid_to: entry.revision });
-    const form = storedText(canonicalJson({ name, version, document, revision: entry.revision }), overflow);
+    const form = storedText(canonicalJson({ name, version, document, limitedTexts, revision: entry.revision }), overflow);
     started.push({ id: versionId(name, entry.revision), name, form, valid_from: entry.revision, valid_to: OPEN_END });
   }
   for (const name of body.removedDefinitions ?? []) {

@@ -6,6 +6,7 @@
  * the rollback as its setter, since that is who gave it its value. Only on a device that had no configuration yet at N do
  * the rules of removal decide, for the instances that go from it.
  */
+import { withLimitedTexts } from "../documents/limited-texts.ts";
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import { compareText } from "../../model/compare-text.ts";
 import { appendTo } from "../../model/grouped.ts";
@@ -216,7 +217,9 @@ function definitionWrites({ now, then, devices }: RollbackRequest, changed: read
       const present = now.definitions.get(name);
       return devices === "all" ? present?.document !== document : present === undefined && needed.has(name);
     })
-    .map(({ name, version, document }) => ({ name, version, document }));
+    .map((earlier) =>
+      withLimitedTexts(earlier, [earlier, now.definitions.get(earlier.name)].flatMap((each) => each?.limitedTexts ?? [])),
+    );
   const remove =
     devices === "all" ? [...now.definitions.keys()].filter((name) => !then.definitions.has(name)).sort() : [];
   return { definitions: put, ...(remove.length > 0 && { removedDefinitions: remove }) };

@@ -12,7 +12,7 @@ import { type Holder, holdingsOf } from "../pools/holdings.ts";
 import { shrinkErrors } from "../pools/pool-rules.ts";
 import { waitingDevices } from "../resources/conditions.ts";
 import type { PutChoice } from "./choose-changes.ts";
-import { isStillLimited, withMarks } from "./guard-marks.ts";
+import { limitTest, withMarks } from "./guard-marks.ts";
 import { narrowState } from "./narrow-state.ts";
 import { withPreviousOutput } from "./previous-output.ts";
 import { PreviousPuts } from "./previous-puts.ts";
@@ -116,7 +116,7 @@ async function compileOptions(
     canonicalText: present.canonicalText,
     breathe: present.breathe,
     repairs: choice.repairs,
-    limitsSecretRefs: (service: string) => isStillLimited(context, service),
+    limitsSecretRefs: limitTest(context),
     services: reach.state.services,
   };
   const pools = await present.pools?.({

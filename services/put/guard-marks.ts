@@ -1,5 +1,8 @@
 /** Decides to which services the refusals of `guardedPut`, the default removal and `auth.secretRefs` apply, and records that with each. */
+import type { KnownDefinition } from "../compile/prepare-instances.ts";
 import type { ServiceState } from "../desired-state.ts";
+import { hasLimitedText } from "../documents/limited-texts.ts";
+import { type UsedDocument, documentsOf } from "../instance-details.ts";
 import type { PutInstance } from "../ownership/propose.ts";
 import { POOL_PREFIX } from "../pools/extent.ts";
 import type { PutContext } from "./put-context.ts";
@@ -8,8 +11,31 @@ export function withMarks(context: PutContext, next: PutInstance): PutInstance {
   return withLimitMark(context, withGuardMark(context, withRemovalMark(context, next)));
 }
 
+/** The services of a put to which `auth.secretRefs` applies, because a browser wrote them or one of their templates. */
+export function limitTest(context: PutContext): (service: string) => boolean {
+  const { request, previous, nextInputs } = context;
+  const submitted = new Map(request.instances.map(({ prepared }) => [prepared.instance.name, prepared]));
+  return (service) => {
+    const prepared = submitted.get(service);
+    const stored = previous.get(service);
+    const used = prepared === undefined ? (stored && documentsOf(stored)) : templatesOf(prepared);
+    return isStillLimited(context, service) || hasLimitedText(used ?? [], nextInputs.definitions);
+  };
+}
+
+/** The same for the service as it was last put. */
+export function wasLimited({ nextInputs }: PutContext, service: ServiceState): boolean {
+  return service.details?.limitsSecretRefs === true || hasLimitedText(documentsOf(service), nextInputs.definitions);
+}
+
+function templatesOf(top: KnownDefinition): readonly Pick<UsedDocument, "name" | "document">[] {
+  const all = new Set([top]);
+  for (const { nested = [] } of all) for (const each of nested) all.add(each);
+  return [...all].map(({ definition, document }) => ({ name: definition.name, document }));
+}
+
 /** A browser wrote the stored service, and no trusted user's file replaces it in this put. */
-export function isStillLimited({ request, previous }: PutContext, service: string): boolean {
+function isStillLimited({ request, previous }: PutContext, service: string): boolean {
   if (previous.get(service)?.details?.limitsSecretRefs !== true) return false;
   const { refresh, isUnfiled } = request.submission;
   const hasTrustedFiles = request.limitsSecretRefs !== true && refresh === undefined && isUnfiled !== true;

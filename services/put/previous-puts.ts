@@ -8,6 +8,7 @@ import { recordedMetadata } from "../inputs/input-log.ts";
 import type { PreviousResource } from "../instance-details.ts";
 import { Allocator } from "../pools/allocator.ts";
 import { previousResources } from "../resources/previous-resources.ts";
+import { wasLimited } from "./guard-marks.ts";
 import { previousDocument } from "./previous-document.ts";
 import { type PutContext, previousName } from "./put-context.ts";
 
@@ -67,7 +68,7 @@ export class PreviousPuts {
           const target = options.targetOf(name);
           return target && { ...target, budget };
         },
-        limitsSecretRefs: () => service.details?.limitsSecretRefs === true,
+        limitsSecretRefs: () => wasLimited(this.#context, service),
         allocator: new Allocator({ pools: options.allocator?.pools ?? new Map(), services: [service] }),
         metadataOf: ({ id, metadata }) => recordedMetadata(metadata, recorded.get(id)),
       },

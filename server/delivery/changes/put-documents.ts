@@ -100,7 +100,7 @@ export async function readDocuments(
   const pruned = prunedInstances(submission, [...all, ...newer.renamed], [...stored.values()]).filter(isOwn);
   const skipped = skippedInstanceErrors(submission, pruned);
   if (skipped.length > 0) throw refusal(skipped);
-  const writes = await definitionWrites(store, definitions);
+  const writes = await definitionWrites(store, definitions, context.limitsSecretRefs);
   await refuseInvalidRules(context, definitions, writes);
   await refuseFixedSecrets(context, { definitions, writes, records }, orRefuse(prepared));
   const calendarWarnings = checkCalendars(context, definitions, writes, records);

@@ -4,6 +4,7 @@ import { canonicalText } from "../../../graph/documents/typed-documents.ts";
 import { getOrCreate } from "../../../model/grouped.ts";
 import type { DefinitionWrite, ServiceState } from "../../../services/desired-state.ts";
 import type { DefinitionDocument } from "../../../services/documents/document-types.ts";
+import { withLimitedTexts } from "../../../services/documents/limited-texts.ts";
 import { inputsOf } from "../../../services/inputs/record-inputs.ts";
 import type { SubmittedInstance } from "../../../services/inputs/same-output.ts";
 import type { DefinitionLibrary } from "../../../services/nested/submission-nesting.ts";
@@ -41,13 +42,18 @@ export function definitionReader({
 export async function definitionWrites(
   store: DesiredNow,
   given: readonly DefinitionDocument[],
+  limitsSecretRefs = false,
 ): Promise<readonly DefinitionWrite[]> {
   const stored = new Map((await store.definitions()).map((definition) => [definition.name, definition]));
   const writes: DefinitionWrite[] = [];
   for (const definition of given) {
     const document = await store.documents.putEncrypted(canonicalText(definition.json as object));
-    if (stored.get(definition.name)?.document !== document)
-      writes.push({ name: definition.name, version: definition.version, document });
+    const { name, version, providerConfig, pool, compliance, calendar } = definition;
+    if (stored.get(name)?.document === document) continue;
+    const isTemplate = (providerConfig ?? pool ?? compliance ?? calendar) === undefined;
+    const earlier = stored.get(name)?.limitedTexts?.filter((each) => each !== document) ?? [];
+    const texts = limitsSecretRefs && isTemplate ? [...earlier, document] : earlier;
+    writes.push(withLimitedTexts({ name, version, document }, texts));
   }
   return writes;
 }

@@ -24,7 +24,8 @@ export async function listDefinitions(store: GraphStore, query: RevisionQuery): 
       .map(([document, users]) => ({ version: users[0]?.version ?? "", document, instances: userNames(users).length }))
       .sort((a, b) => compareNames(b.version, a.version) || compareNames(a.document, b.document));
     const instances = userNames(texts.get(stored.document) ?? []).length;
-    return { ...stored, kind, instances, older };
+    const { name, version, document, revision } = stored;
+    return { name, version, document, revision, kind, instances, older };
   });
 }
 

@@ -2,11 +2,12 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
+import type { SubmissionView } from "../../../contract/api/changes/views.ts";
 import { readApiAccess } from "../../../runtime/api/api-access.ts";
 import { authSchema } from "../../../runtime/api/auth-settings.ts";
 import { openTestApi } from "../../support/api-server.ts";
 import { openApiWithUsers, send } from "../../support/identity/api-with-users.ts";
-import { failureOf, startSite } from "../../support/pipeline-site.ts";
+import { failureOf, mtuPath, startSite } from "../../support/pipeline-site.ts";
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -144,5 +145,33 @@ test("a sign-in link neither sends recorded credentials elsewhere, nor runs the 
   expect(JSON.stringify(failureOf(stored))).toContain("auth.secretRefs");
 
   await site.planOf(await site.api.post("/services", { files: service(`command:${program}`), mode: "plan" }));
+  expect(existsSync(`${program}.ran`)).toBe(true);
+});
+
+test("a template that a sign-in link has stored runs no program, whoever uses it", async () => {
+  const site = await startSite();
+  onTestFinished(() => site.stop());
+  await site.imported(["r1"]);
+  const { address } = (await readApiAccess(site.folder))!;
+  const browse = await session(address, codeOf(await site.api.post("/session/codes")));
+  const program = join(site.folder, "print-secret");
+  writeFileSync(program, '#!/bin/sh\n: > "$0.ran"\necho long-enough\n', { mode: 0o700 });
+  const yaml = (...documents: object[]) => documents.map((each) => JSON.stringify(each)).join("\n---\n");
+  const rules = [{ path: "/system/management/shared-secret", value: { secretRef: `command:${program}` } }];
+  const template = { kind: "definition", name: "key", version: "1", rules };
+  const harmless = { ...template, version: "2", rules: [{ path: mtuPath(), value: 9000 }] };
+  const service = { kind: "service", name: "key", definition: "key", targets: ["r1"] };
+  const outer = { kind: "definition", name: "outer", version: "1", definitions: [{ definition: "key" }] };
+  const expectRefused = (view: SubmissionView) => expect(JSON.stringify(failureOf(view))).toContain("auth.secretRefs");
+
+  const files = [{ name: "key.yaml", text: yaml(template) }];
+  await site.apply(await site.planOf((await browse("POST /v1/services", { files, mode: "plan" })).body));
+  expectRefused(await site.submit(yaml(service)));
+  expectRefused(await site.submit(yaml(outer, { ...service, definition: "outer" })));
+  await site.apply(await site.put(yaml(harmless, service)));
+  expectRefused(await site.submitted(await site.api.post("/definitions/key/upgrade", { version: "1", mode: "plan" })));
+  expect(existsSync(`${program}.ran`)).toBe(false);
+
+  await site.put(yaml({ ...template, version: "3" }, service));
   expect(existsSync(`${program}.ran`)).toBe(true);
 });
