@@ -138,7 +138,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   guardGuessedSecrets(app, context);
   gateOnSpace(app, store);
   app.addHook("preSerialization", async ({ caller, params, routeOptions }, { statusCode }, payload) =>
-    caller === undefined || statusCode >= 400
+    caller === undefined || statusCode >= 400 || routeOptions.config.declaration?.role === "worker"
       ? payload
       : await shownReply(context, caller.agent !== undefined, payload, {
           ...(params as Subject),

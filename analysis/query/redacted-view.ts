@@ -3,6 +3,7 @@ import type { DesiredItem } from "../../model/item.ts";
 import { formatSegment, parentPathText } from "../../model/path.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import { UnmanagedIndex, type UnmanagedNode } from "../../model/unmanaged.ts";
+import { REDACTED } from "../../model/redacted.ts";
 import type { Location } from "../../resources/mapping/location.ts";
 import type { ConfigView, PresentNode } from "../../resources/mapping/mapping.ts";
 import { SortedPaths } from "../../services/ownership/sorted-paths.ts";
@@ -10,8 +11,6 @@ import { SubmissionView } from "../../services/resources/desired-view.ts";
 import { ConsultedNodes } from "./consulted-nodes.ts";
 import type { HiddenTest } from "./query-model.ts";
 import type { DeviceData } from "./subject.ts";
-
-const REDACTED = "(redacted)";
 
 export class RedactedView implements ConfigView {
   readonly unmanaged = new Set<UnmanagedNode>();

@@ -300,7 +300,10 @@ function definitionRows({ entry, body, prior, overflow }: RevisionInput) {
   for (const { name, version, document, limitedTexts } of body.definitions) {
     const earlier = prior.definitions.get(name);
     if (earlier !== undefined) ended.push({ id: earlier, valid_to: entry.revision });
-    const form = storedText(canonicalJson({ name, version, document, limitedTexts, revision: entry.revision }), overflow);
+    const form = storedText(
+      canonicalJson({ name, version, document, limitedTexts, revision: entry.revision }),
+      overflow,
+    );
     started.push({ id: versionId(name, entry.revision), name, form, valid_from: entry.revision, valid_to: OPEN_END });
   }
   for (const name of body.removedDefinitions ?? []) {

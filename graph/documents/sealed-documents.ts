@@ -19,8 +19,8 @@ export interface SealedDocuments {
   replace(sealed: Fingerprint, ciphertext: Uint8Array): Promise<void>;
   /** Error `document-missing` when none was put. Authenticity is checked by whoever decrypts (AES-GCM). */
   get(sealed: Pick<SealedValue, "keyId" | "hmac">): Promise<Uint8Array>;
-  /** Everything that is stored, named `<keyId>/<hmac>`, in no order. */
-  list(): AsyncGenerator<StoredFile>;
+  /** Everything that is stored, named `<keyId>/<hmac>`, in no order. It skips the rest of a key once that is not wanted. */
+  list(isWanted?: (keyId: string) => boolean): AsyncGenerator<StoredFile>;
   /** For what nothing names: removes it unless it was put at or after `than` (epoch milliseconds). */
   removeIfOlder(name: string, than: number): Promise<"removed" | "kept">;
 }
@@ -80,16 +80,18 @@ export function openSealedDocuments(folder: string, files: FileOperations): Seal
         );
       }
     },
-    async *list() {
+    async *list(isWanted = () => true) {
       const stored = files.inDatabase?.(folder);
       if (stored !== undefined) {
-        for await (const entry of stored.entries()) if (NAME.test(entry.name)) yield entry;
+        for await (const entry of stored.entries())
+          if (NAME.test(entry.name) && isWanted(fingerprintOfName(entry.name).keyId)) yield entry;
         return;
       }
       for (const keyId of await files.list(folder)) {
         // A file `tmp-..` that an abrupt end has left is no folder and holds none.
         if (!SAFE.test(keyId) || keyId.startsWith("tmp-")) continue;
         for (const hmac of await files.list(join(folder, keyId))) {
+          if (!isWanted(keyId)) break;
           // So is what a restore that was cut short has left.
           if (!SAFE.test(hmac)) continue;
           const path = join(folder, keyId, hmac);

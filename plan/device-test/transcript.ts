@@ -15,6 +15,7 @@ import { configText } from "../../codec/cli/print-lines.ts";
 import { secretStart } from "../../codec/cli/secret-words.ts";
 import type { InstancePath } from "../../model/path.ts";
 import { type DataTree, childrenOf, findNode } from "../../model/tree.ts";
+import { REDACTED } from "../../model/redacted.ts";
 
 export interface Exchange {
   /** Absent at the login. */
@@ -36,8 +37,6 @@ export interface TranscriptDocument {
   readonly format: "tenure-transcript/1";
   readonly sessions: readonly { readonly step: string; readonly exchanges: readonly Exchange[] }[];
 }
-
-export const REDACTED = "(redacted)";
 
 /** The rows of the top-level blocks of these paths. The tree's secrets must be fingerprints. */
 export function publicRows(tree: DataTree, paths: readonly InstancePath[]): readonly string[] {

@@ -16,6 +16,7 @@ import { rolloutLines } from "../rollout/rollout-text.ts";
 import { type Abridged, definitionLines, definitionWarnings } from "./services/definition-lines.ts";
 import { complianceWarnings } from "./services/compliance-warnings.ts";
 import { groupBy } from "../../model/grouped.ts";
+import { REDACTED } from "../../model/redacted.ts";
 import { testTermsText } from "../device-test/terms.ts";
 import { putWarnings } from "./services/difference-text.ts";
 import { fieldLines, parameterLines } from "./services/parameter-lines.ts";
@@ -272,7 +273,7 @@ export function instanceLines(instance: PlannedInstance): readonly DiffLine[] {
     ...allocations.map(allocationLine),
   ];
   // A redacted parameter looks the same before and after a change.
-  const secret = valueText(after.parameters).includes("(redacted)") ? ", possibly in a secret parameter" : "";
+  const secret = valueText(after.parameters).includes(REDACTED) ? ", possibly in a secret parameter" : "";
   const remark = details.length === 0 ? `its document changed${secret}` : undefined;
   return [{ ...line(before === undefined ? "create" : "update", 0, `service ${service}`), remark }, ...details];
 }

@@ -13,9 +13,10 @@ import {
   formatSeconds,
   remainingMs,
 } from "../transport/limits.ts";
-import { type Exchange, type ExchangeListener, REDACTED } from "../../plan/device-test/transcript.ts";
+import { type Exchange, type ExchangeListener } from "../../plan/device-test/transcript.ts";
 import { ReceivedText, lastRow } from "./received-text.ts";
 import { withoutNoise } from "./terminal-noise.ts";
+import { REDACTED } from "../../model/redacted.ts";
 
 export interface Reply {
   readonly output: string;

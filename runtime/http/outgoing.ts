@@ -2,6 +2,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { connectionProblem, proxiedFetch } from "./proxied-fetch.ts";
 import { retryAfterMs } from "./retry-after.ts";
+import { REDACTED } from "../../model/redacted.ts";
 
 export type OutgoingFailure =
   /** No connection, a lost one, or HTTP 5xx. */
@@ -183,7 +184,7 @@ function explanationIn(text: string): string {
 /** Some servers repeat the token that they refuse. */
 function quotable({ authorization }: JsonRequest, text: string): string {
   const token = authorization?.trim().split(" ").at(-1) ?? "";
-  const redacted = token === "" ? text : text.replaceAll(token, "(redacted)");
+  const redacted = token === "" ? text : text.replaceAll(token, REDACTED);
   return redacted
     .replace(/[\p{C}\s]+/gu, " ")
     .trim()

@@ -2,9 +2,8 @@
 import type { DataSchemaNode } from "../../model/schema.ts";
 import { type DataNode, type ParentNode, hasChildren } from "../../model/tree.ts";
 import { type Value, displayValue } from "../../model/value.ts";
+import { REDACTED } from "../../model/redacted.ts";
 import { type CelProblem, type CelProgram, readCel } from "./cel.ts";
-
-const REDACTED = "(redacted)";
 
 export type StateValue = string | bigint | number | boolean | readonly StateValue[] | StateMap;
 export interface StateMap {

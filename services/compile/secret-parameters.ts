@@ -2,8 +2,7 @@
 import type { PlainJson } from "../../plan/documents/plain-json.ts";
 import { isSecretReference } from "./secret-reference.ts";
 import type { RuleLoop } from "../documents/document-types.ts";
-
-export const REDACTED = "(redacted)";
+import { REDACTED } from "../../model/redacted.ts";
 
 /** The last name of each selection: `password` in `user.password`, `user['password']` and `user.password.trim()`. */
 const LAST_NAME = /\[\s*['"]([^'"]+)['"]\s*\]|\b([A-Za-z_]\w*)\b(?!\s*\(|\.\w+\b(?!\s*\()|\[\s*['"])/g;

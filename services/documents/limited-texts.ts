@@ -6,6 +6,9 @@ export function withLimitedTexts({ name, version, document }: UsedDocument, text
   return { name, version, document, ...(texts.length > 0 && { limitedTexts: [...new Set(texts)].sort() }) };
 }
 
-export function hasLimitedText(used: readonly Pick<UsedDocument, "name" | "document">[], definitions: ReadonlyMap<string, DefinitionWrite>): boolean {
+export function hasLimitedText(
+  used: readonly Pick<UsedDocument, "name" | "document">[],
+  definitions: ReadonlyMap<string, DefinitionWrite>,
+): boolean {
   return used.some(({ name, document }) => definitions.get(name)?.limitedTexts?.includes(document));
 }

@@ -218,7 +218,10 @@ function definitionWrites({ now, then, devices }: RollbackRequest, changed: read
       return devices === "all" ? present?.document !== document : present === undefined && needed.has(name);
     })
     .map((earlier) =>
-      withLimitedTexts(earlier, [earlier, now.definitions.get(earlier.name)].flatMap((each) => each?.limitedTexts ?? [])),
+      withLimitedTexts(
+        earlier,
+        [earlier, now.definitions.get(earlier.name)].flatMap((each) => each?.limitedTexts ?? []),
+      ),
     );
   const remove =
     devices === "all" ? [...now.definitions.keys()].filter((name) => !then.definitions.has(name)).sort() : [];

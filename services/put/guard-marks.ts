@@ -18,7 +18,7 @@ export function limitTest(context: PutContext): (service: string) => boolean {
   return (service) => {
     const prepared = submitted.get(service);
     const stored = previous.get(service);
-    const used = prepared === undefined ? (stored && documentsOf(stored)) : templatesOf(prepared);
+    const used = prepared === undefined ? stored && documentsOf(stored) : templatesOf(prepared);
     return isStillLimited(context, service) || hasLimitedText(used ?? [], nextInputs.definitions);
   };
 }

@@ -1,9 +1,9 @@
 /** Finds the clear-text secrets in JSON about data nodes, and hides them in the sentences that quote them. */
 import { hasSecretValue } from "../../plan/device/secrets/possible-secrets.ts";
 import { type SecretTest, secretsIn, walkPath } from "../../plan/device/secrets/secret-walk.ts";
-import { REDACTED } from "../compile/secret-parameters.ts";
 import { entriesOf } from "../discovery/document-text.ts";
 import { member } from "./stored-json.ts";
+import { REDACTED } from "../../model/redacted.ts";
 
 /** Beside `path`, these hold a value of that node. */
 const VALUES: ReadonlySet<string> = new Set([

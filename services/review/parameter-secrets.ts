@@ -1,7 +1,7 @@
 /** Keeps the literal secrets among an instance's parameters off the screen. */
 import { hasSecretValue, isSecretName } from "../../plan/device/secrets/possible-secrets.ts";
 import { entriesOf, isCollection } from "../discovery/document-text.ts";
-import { REDACTED } from "../compile/secret-parameters.ts";
+import { REDACTED } from "../../model/redacted.ts";
 
 export type FieldPath = readonly (string | number)[];
 

@@ -36,9 +36,7 @@ export function packFixture(folder: string, archive: string): void {
   execFileSync("python3", ["-c", FOLD_LOG, database]);
   const placeholder = "/fixture".padEnd(folder.length, "-");
   writeFileSync(database, readFileSync(database, "latin1").replaceAll(folder, placeholder), "latin1");
-  const omitted = ["secret-keys", "signing-key", "api.json", "owner.json"].map(
-    (name) => `--exclude=${name}`,
-  );
+  const omitted = ["secret-keys", "signing-key", "api.json", "owner.json"].map((name) => `--exclude=${name}`);
   mkdirSync(dirname(archive), { recursive: true });
   execFileSync("tar", ["-czf", archive, "--numeric-owner", ...omitted, "-C", folder, "."]);
 }

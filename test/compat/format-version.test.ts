@@ -8,6 +8,7 @@ import { realFiles } from "../../graph/disk/files.ts";
 import { FORMAT_VERSION, checkFormat, markerLine, markerSegment } from "../../graph/journal/format-marker.ts";
 import { openStore } from "../../graph/store.ts";
 import { packageVersion } from "../../runtime/package-version.ts";
+import { Caches } from "../../server/base/caches.ts";
 import { hadClearSecrets } from "../../server/inventory/secrets/exposed-secrets.ts";
 import { dayStart, fillAged, openAged, segmentsOf, testClock } from "../support/graph-aged-store.ts";
 import { testFolder } from "../support/graph-bodies.ts";
@@ -54,7 +55,7 @@ it("keeps an earlier version while it only reads and backs up, and raises it whe
 it("suspects clear secrets in data from before format 21, also after a restore", async () => {
   const [dataFolder, backup] = [testFolder(), testFolder()];
   const fresh = await openStore({ dataFolder });
-  expect(await hadClearSecrets(fresh)).toBe(false);
+  expect(await hadClearSecrets({ store: fresh, caches: new Caches() })).toBe(false);
   await fresh.close();
   writeFileSync(markerSegment(join(dataFolder, "journal")).path, markerLine(20, "0.30.0"));
   const upgraded = await openStore({ dataFolder });
@@ -64,7 +65,7 @@ it("suspects clear secrets in data from before format 21, also after a restore",
   await restoreBackup(options);
   const restored = await openStore({ dataFolder: options.dataFolder });
   onTestFinished(() => restored.close());
-  expect(await hadClearSecrets(restored)).toBe(true);
+  expect(await hadClearSecrets({ store: restored, caches: new Caches() })).toBe(true);
 });
 
 it("marks a pruned directory, its backup, and a restored directory that was never opened", async () => {

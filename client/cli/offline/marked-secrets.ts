@@ -3,6 +3,7 @@ import { createHmac, randomBytes } from "node:crypto";
 import type { DataSchemaNode } from "../../../model/schema.ts";
 import { type DataTree, walkTree } from "../../../model/tree.ts";
 import type { PlainValue, SealedValue } from "../../../model/value.ts";
+import { REDACTED } from "../../../model/redacted.ts";
 import { sealSecrets } from "../../../plan/device/secrets/seal-secrets.ts";
 import { type DeviceProfile, isSecretLeaf } from "../../../plan/device/device-profile.ts";
 import { standardProfile } from "../../../plan/device/profile/standard-profile.ts";
@@ -18,7 +19,7 @@ function fingerprint({ type, text }: PlainValue): SealedValue {
 
 /** For output that must be the same in every run. */
 export function withoutFingerprints(text: string): string {
-  return text.replace(/this-run:[\da-f]+/gu, "(redacted)");
+  return text.replace(/this-run:[\da-f]+/gu, REDACTED);
 }
 
 /** For compiling services. References are not resolved. */

@@ -2,10 +2,9 @@
 import { type PathSegment, formatInstancePath } from "../../../model/path.ts";
 import { parseInstancePath } from "../../../model/paths/parse-path.ts";
 import type { DataSchemaNode, Schema } from "../../../model/schema.ts";
+import { REDACTED } from "../../../model/redacted.ts";
 import { schemaAlong } from "../../schema-along.ts";
 import { SECRET_VALUE_MARK } from "./possible-secrets.ts";
-
-const REDACTED = "(redacted)";
 
 /** A record about one node, such as an explanation or evidence, without secrets in its path or its values. */
 export function redactRecord<T extends { readonly path: string }>(

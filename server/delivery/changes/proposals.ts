@@ -34,7 +34,6 @@ import { effectiveWrites } from "../../base/stored/plan-scope.ts";
 import { documentsOf, fileOf } from "../../../services/instance-details.ts";
 import { decryptedSubmission } from "../../base/stored/stored-submission.ts";
 import { redactedRefusal } from "./redacted-refusal.ts";
-import { REDACTED } from "../../../services/compile/secret-parameters.ts";
 import type { PlannedInstance } from "../../../plan/documents/plan-document.ts";
 import { hiddenParameters } from "../../intent/services/hidden-parameters.ts";
 import { compileSeparately } from "../commits/separate/compile-separately.ts";
@@ -45,6 +44,7 @@ import { assumedContext } from "../procedures/preview/assumed-context.ts";
 import { assumedConfiguration } from "../procedures/preview/preview-chain.ts";
 import { refuseOtherDevices } from "../procedures/round-put.ts";
 import { type Notice, storedNotices } from "../../base/stored/notices.ts";
+import { REDACTED } from "../../../model/redacted.ts";
 
 /** More than a search attribute holds. */
 const MAX_NAMED_SERVICES = 400;

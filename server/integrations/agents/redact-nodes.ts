@@ -2,9 +2,9 @@
 import { hiddenTest } from "../../../analysis/query/query-model.ts";
 import type { BlameLine, HistoryLine } from "../../../contract/api/history/views.ts";
 import { parseInstancePath } from "../../../model/paths/parse-path.ts";
+import { REDACTED } from "../../../model/redacted.ts";
 import { hasSecretValue } from "../../../plan/device/secrets/possible-secrets.ts";
 import { redactRecord } from "../../../plan/device/secrets/redact-stored.ts";
-import { REDACTED } from "../../../services/compile/secret-parameters.ts";
 import { findDevice } from "../../inventory/devices/find-device.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
 import { desiredOf } from "../../inventory/history/desired-configuration.ts";

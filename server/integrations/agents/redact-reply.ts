@@ -1,13 +1,9 @@
 /** Hides the secrets that are stored in clear text. An agent's replies go to a model, so they omit more. */
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
-import { getOrCreate } from "../../../model/grouped.ts";
-import { localName } from "../../../model/path.ts";
-import { isSecretName } from "../../../plan/device/secrets/possible-secrets.ts";
-import { REDACTED } from "../../../services/compile/secret-parameters.ts";
+import { REDACTED } from "../../../model/redacted.ts";
 import { documentsOf } from "../../../services/instance-details.ts";
 import type { InstanceContent } from "../../../services/ownership/instance-differences.ts";
-import { clearSecrets, withoutSecrets } from "../../../services/review/clear-secrets.ts";
-import type { SecretTest } from "../../../plan/device/secrets/secret-walk.ts";
+import { withoutSecrets } from "../../../services/review/clear-secrets.ts";
 import { hideNamed, hideSecrets, mapScalars } from "../../../services/review/parameter-secrets.ts";
 import { member } from "../../../services/review/stored-json.ts";
 import { entriesOf } from "../../../services/discovery/document-text.ts";
@@ -15,7 +11,7 @@ import type { CacheKind } from "../../base/caches.ts";
 import { readHeader, readSection } from "../../base/stored/plan-document.ts";
 import { revisionBody, unlessPruned } from "../../base/stored/stored-plan.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
-import { storedSecretsIn, withSecretTest } from "../../intent/services/hidden-literals.ts";
+import { storedSecretsIn, suspectedSecretsIn } from "../../intent/services/hidden-literals.ts";
 import { hadClearSecrets } from "../../inventory/secrets/exposed-secrets.ts";
 import {
   type HiddenParameters,
@@ -43,14 +39,13 @@ export async function shownReply(
   subject: Subject,
 ): Promise<unknown> {
   if (isAgent) return redactedReply(context, reply, subject);
-  if (subject.route?.startsWith("/internal/")) return reply;
-  return (await hadClearSecrets(context.store)) ? withoutStoredSecrets(context, reply, subject) : reply;
+  return (await hadClearSecrets(context)) ? withoutStoredSecrets(context, reply, subject) : reply;
 }
 
 /** Titles, rows and warnings are sentences, so their secrets are looked up in the plan or service that they describe. */
 export async function redactedReply(context: ServerContext, reply: unknown, subject: Subject): Promise<unknown> {
   const { store, caches } = context;
-  const secrets = [await secretsIn(context, reply)];
+  const secrets = [await suspectedSecretsIn(context, reply)];
   const shown = subject.plan ?? member(member(reply, "plan"), "plan");
   for (const id of new Set(planIds([subject, reply]))) {
     const plan = (await store.plan(id))?.plan;
@@ -91,22 +86,13 @@ function planIds(json: unknown): readonly string[] {
   );
 }
 
-function secretsIn(context: ServerContext, json: unknown): Promise<readonly string[]> {
-  return withSecretTest(context, (hasRule) => {
-    const known = new Map<string, boolean>();
-    const isSecret: SecretTest = (steps) =>
-      getOrCreate(known, steps.join("/"), () => isSecretName(steps.map(localName)) || hasRule(steps));
-    return clearSecrets(json, isSecret);
-  });
-}
-
 /** How secrets are found in data nodes and in parameters. */
 interface Finders {
-  readonly inNodes: typeof secretsIn;
+  readonly inNodes: typeof suspectedSecretsIn;
   readonly inParameters: (context: ServerContext, uses: readonly Use[]) => Promise<readonly string[]>;
 }
 
-const SUSPECTED: Finders = { inNodes: secretsIn, inParameters: parameterSecrets };
+const SUSPECTED: Finders = { inNodes: suspectedSecretsIn, inParameters: parameterSecrets };
 const STORED: Finders = {
   inNodes: storedSecretsIn,
   inParameters: async (context, uses) => literalsOf(await redactedParameters(context, true), hideNamed, uses),

@@ -34,7 +34,7 @@ export async function shownContent(context: ServerContext, text: string, mayExpo
 
 /** A plan, a goal or a read from before a secret rule. The last two are data trees, which have no `format`. */
 async function hasStoredSecret(context: ServerContext, text: string): Promise<boolean> {
-  if (!(await hadClearSecrets(context.store))) return false;
+  if (!(await hadClearSecrets(context))) return false;
   const json = parsed(text);
   // The header of a plan quotes the parameters that give the values of its sections.
   for (const [, digest] of items(member(json, "instances")).length > 0 ? entriesOf(member(json, "sections")) : []) {

@@ -10,7 +10,7 @@ import { clearSecrets } from "../../../services/review/clear-secrets.ts";
 import { hideSecrets } from "../../../services/review/document-secrets.ts";
 import { nestedNames } from "../../../services/review/stored-json.ts";
 import { UnknownProfileError } from "../../base/profile-of.ts";
-import { formerSecretTest, secretTest } from "./secret-test.ts";
+import { fleetSecretTest } from "./secret-test.ts";
 import { unlessPruned } from "../../base/stored/stored-plan.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
 import { storedJson } from "./lifecycle/stored-instance.ts";
@@ -22,12 +22,22 @@ export async function withoutLiterals(context: ServerContext, document: unknown)
 
 /** The values of data nodes in a reply or a document that are secrets, and in clear text. */
 export function storedSecretsIn(context: ServerContext, json: unknown): Promise<readonly string[]> {
-  const find = (isSecret: SecretTest): readonly string[] => {
-    const known = new Map<string, boolean>();
-    return clearSecrets(json, (steps) => getOrCreate(known, steps.join("/"), () => isSecret(steps)));
-  };
   // The values that the rules of a missing profile name were encrypted when they were stored.
-  return withSecretTest(context, find, (steps) => isSecretName(steps.map(localName)));
+  return withSecretTest(context, (hasRule) => secretsBy(hasRule, json), isNamedLikeSecret);
+}
+
+/** Also the values of nodes that are only named like a secret. */
+export function suspectedSecretsIn(context: ServerContext, json: unknown): Promise<readonly string[]> {
+  return withSecretTest(context, (hasRule) => secretsBy((steps) => isNamedLikeSecret(steps) || hasRule(steps), json));
+}
+
+function isNamedLikeSecret(steps: readonly string[]): boolean {
+  return isSecretName(steps.map(localName));
+}
+
+function secretsBy(isSecret: SecretTest, json: unknown): readonly string[] {
+  const known = new Map<string, boolean>();
+  return clearSecrets(json, (steps) => getOrCreate(known, steps.join("/"), () => isSecret(steps)));
 }
 
 /** With the secrets of all present and former devices. If a profile is missing, by default every node counts as one. */
@@ -37,8 +47,7 @@ export async function withSecretTest<T>(
   withoutProfile: SecretTest = () => true,
 ): Promise<T> {
   try {
-    const tests = [await secretTest(context, await context.store.devices()), await formerSecretTest(context)];
-    return use((steps) => tests.some((test) => test(steps)));
+    return use(await fleetSecretTest(context));
   } catch (error) {
     if (error instanceof UnknownProfileError) return use(withoutProfile);
     throw error;

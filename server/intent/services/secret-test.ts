@@ -3,8 +3,27 @@ import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import type { DataSchemaNode, Schema } from "../../../model/schema.ts";
 import type { SecretTest } from "../../../plan/device/secrets/secret-walk.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
+import type { CacheKind } from "../../base/caches.ts";
 import { UnknownProfileError } from "../../base/profile-of.ts";
 import { unlessPruned } from "../../base/stored/stored-plan.ts";
+
+interface FleetTest {
+  /** The store returns the same array until a device changes. */
+  readonly devices: readonly DeviceRecord[];
+  readonly test: SecretTest;
+}
+
+const FLEET_TEST: CacheKind<FleetTest> = { name: "fleet-secret-test", bytes: ({ devices }) => 8 * devices.length };
+
+/** For all present and former devices. */
+export async function fleetSecretTest(context: ServerContext): Promise<SecretTest> {
+  const { store, caches } = context;
+  const devices = await store.devices();
+  const known = caches.get(FLEET_TEST, "");
+  if (known?.devices === devices) return known.test;
+  const tests = [await secretTest(context, devices), await formerSecretTest(context)];
+  return caches.set(FLEET_TEST, "", { devices, test: (steps) => tests.some((test) => test(steps)) }).test;
+}
 
 /** Devices with the same key have the same secrets. */
 export function secretsKey({ moduleSet, provider, chosenProfile, profile }: DeviceRecord): string {

@@ -4,10 +4,10 @@ import { mayContain, mayMatch } from "../../../model/packed-entries.ts";
 import type { DataSchemaNode } from "../../../model/schema.ts";
 import { type Children, type DataNode, type DataTree, childrenOf, hasChildren, pathText } from "../../../model/tree.ts";
 import { plainValue } from "../../../model/value.ts";
+import { REDACTED } from "../../../model/redacted.ts";
 import { type DeviceProfile, isSecretLeaf } from "../../../plan/device/device-profile.ts";
 import { SECRET_VALUE_MARK } from "../../../plan/device/secrets/possible-secrets.ts";
 import { secretReturnOf } from "../../../plan/device/secrets/secret-rule.ts";
-import { REDACTED } from "../../../services/compile/secret-parameters.ts";
 
 /** An agent sees only the values that a query would return. */
 export type Audience = "person" | "agent";

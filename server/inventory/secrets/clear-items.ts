@@ -8,6 +8,7 @@ import { stepOf } from "../../../model/paths/path-text.ts";
 import type { DataSchemaNode } from "../../../model/schema.ts";
 import { pathText } from "../../../model/tree.ts";
 import type { SealedValue, Value } from "../../../model/value.ts";
+import { SECRET_VALUE_MARK } from "../../../plan/device/secrets/possible-secrets.ts";
 import { schemaAlong } from "../../../plan/schema-along.ts";
 import type { DesiredDevice, ServiceLink } from "../../../services/desired-state.ts";
 import { UnknownProfileError } from "../../base/profile-of.ts";
@@ -25,7 +26,7 @@ type SecretTest = (path: string, text: string) => boolean;
 
 /** For a reader of any revision. History stays readable without the device's profile. */
 export async function withoutClearSecrets(context: CompileContext, desired: DesiredDevice): Promise<DesiredDevice> {
-  if (!(await hadClearSecrets(context.store))) return desired;
+  if (!(await hadClearSecrets(context))) return desired;
   try {
     return (await encryptDevice(context, desired)).desired;
   } catch (error) {
@@ -115,7 +116,8 @@ async function secretTests(
     hasSecretKey({ kind, path }) {
       const list = kind === "entry" ? nodeAt(path) : undefined;
       if (list?.kind !== "list") return false;
-      const given = /[$@]|PRIVATE KEY/u.test(path) ? stepOf(path.slice(parentPathText(path).length + 1)).keys : [];
+      const mayHaveSecret = SECRET_VALUE_MARK.test(path.replaceAll("'", '"'));
+      const given = mayHaveSecret ? stepOf(path.slice(parentPathText(path).length + 1)).keys : [];
       return list.keys.some((key, at) => holds(key, given[at]?.[1]));
     },
   };

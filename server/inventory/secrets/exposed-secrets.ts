@@ -4,6 +4,7 @@ import { oldestFormat } from "../../../graph/journal/format-marker.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { SealedValue } from "../../../model/value.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
+import type { CacheContext, CacheKind } from "../../base/caches.ts";
 
 export const SECRETS_EXPOSED = "SecretsExposed";
 
@@ -17,16 +18,17 @@ export interface ClearSecret {
 const GUESSING_FORMAT = 21;
 
 /** Each reply asks, and only `recordExposed` changes the answer. */
-const answers = new WeakMap<GraphStore, boolean>();
+const HAD_CLEAR_SECRETS: CacheKind<{ readonly answer: boolean }> = { name: "had-clear-secrets", bytes: () => 0 };
 
 /** Whether some revision, read or plan may hold a secret in clear text. */
-export async function hadClearSecrets(store: GraphStore): Promise<boolean> {
-  if (!answers.has(store)) {
-    const isRecorded = (await store.conditions()).some(({ type }) => type === SECRETS_EXPOSED);
-    const isUpgraded = (await oldestFormat(store.paths.journal, store.claim.files)) < GUESSING_FORMAT;
-    answers.set(store, isRecorded || isUpgraded || answers.get(store) === true);
-  }
-  return answers.get(store) === true;
+export async function hadClearSecrets({ store, caches }: CacheContext): Promise<boolean> {
+  const known = caches.get(HAD_CLEAR_SECRETS, "");
+  if (known !== undefined) return known.answer;
+  const isRecorded = (await store.conditions()).some(({ type }) => type === SECRETS_EXPOSED);
+  const isUpgraded = (await oldestFormat(store.paths.journal, store.claim.files)) < GUESSING_FORMAT;
+  // `recordExposed` may have run meanwhile.
+  const answer = isRecorded || isUpgraded || caches.get(HAD_CLEAR_SECRETS, "")?.answer === true;
+  return caches.set(HAD_CLEAR_SECRETS, "", { answer }).answer;
 }
 
 export async function exposedSecrets(store: GraphStore, id: string): Promise<readonly ClearSecret[]> {
@@ -36,13 +38,17 @@ export async function exposedSecrets(store: GraphStore, id: string): Promise<rea
 }
 
 /** Does nothing if these are recorded already. */
-export async function recordExposed(store: GraphStore, id: string, secrets: readonly ClearSecret[]): Promise<void> {
+export async function recordExposed(
+  { store, caches }: CacheContext,
+  id: string,
+  secrets: readonly ClearSecret[],
+): Promise<void> {
   const subject = { kind: "device", id } as const;
   const isExposed = secrets.length > 0;
   const document = canonicalText({ format: "tenure-exposed-secrets/1", secrets });
   const observation = isExposed ? await store.documents.put(document) : undefined;
   if ((await store.condition(subject, SECRETS_EXPOSED))?.observation === observation) return;
-  answers.set(store, true);
+  caches.set(HAD_CLEAR_SECRETS, "", { answer: true });
   const paths = [...new Set(secrets.map(({ path }) => path))];
   await store.recordCondition({
     subject,

@@ -56,10 +56,10 @@ export async function requiredIds(
   const listed = await readIfThere(files, idsFile(paths));
   if (listed !== undefined) return new TextDecoder().decode(listed).match(/\S+/gu) ?? [];
   const sealed = openSealedDocuments(paths.sealedDocuments, files);
-  const [ids, sampled] = [new Set<string>(), new Set<string>()];
-  for await (const { name } of sealed.list()) {
+  const ids = new Set<string>();
+  const sampled = new Set<string>();
+  for await (const { name } of sealed.list((keyId) => !sampled.has(keyId))) {
     const fingerprint = fingerprintOfName(name);
-    if (sampled.has(fingerprint.keyId)) continue;
     const ciphertext = await sealed.get(fingerprint);
     if (holdsRequest(ciphertext)) continue;
     ids.add(encryptingKeyId(fingerprint, ciphertext));

@@ -27,7 +27,7 @@ export async function encryptStored(context: ServerContext, id: string, mayCommi
   if (stored === undefined) return true;
   const { desired, secrets, lists } = await encryptDevice(context, stored);
   const all = [...(await stillExposed(context, desired)), ...secrets];
-  await recordExposed(store, id, [...new Map(all.map((each) => [each.value?.hmac ?? each.path, each])).values()]);
+  await recordExposed(context, id, [...new Map(all.map((each) => [each.value?.hmac ?? each.path, each])).values()]);
   if (desired === stored) return true;
   const writes = writesBetween(stored, desired);
   if (writes.put.length + writes.remove.length + writes.putLinks.length === 0) return true;

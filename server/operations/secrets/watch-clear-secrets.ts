@@ -8,7 +8,9 @@ import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { breathe } from "../../../runtime/in-turns.ts";
 import type { Monitor } from "../../base/background/monitor.ts";
+import type { CacheKind } from "../../base/caches.ts";
 import { UnknownProfileError } from "../../base/profile-of.ts";
+import { secretsKey } from "../../intent/services/secret-test.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
 import { SECRETS_EXPOSED } from "../../inventory/secrets/exposed-secrets.ts";
 import { trueDeviceConditions } from "../system/status.ts";
@@ -22,6 +24,10 @@ interface Search {
 }
 
 const SHOWN_DEVICES = 5;
+const STILL_LITERAL: CacheKind<readonly string[]> = {
+  name: "literal-documents",
+  bytes: (names) => 2 * names.join().length,
+};
 
 /** Starts after `ready`. Returns the function that stops it. */
 export function watchClearSecrets(
@@ -53,7 +59,7 @@ export function watchClearSecrets(
 
   monitor.alerts.add(async () => [
     ...(await exposedAlerts(context)),
-    ...literalAlerts(search?.documents.length ? await literalDocuments(context, new Set(search.documents)) : []),
+    ...literalAlerts(await stillLiteral(context, search?.documents ?? [])),
   ]);
   const { stop } = tasks.start("clear-secrets", async ({ attempt }) => {
     await ready;
@@ -77,6 +83,14 @@ export function watchClearSecrets(
     isSaved = true;
   });
   return stop;
+}
+
+/** Those of the documents that have not been corrected since the search. */
+async function stillLiteral(context: RequestContext, documents: readonly string[]): Promise<readonly string[]> {
+  if (documents.length === 0) return [];
+  const { store, caches } = context;
+  const key = [await store.currentRevision(), ...new Set((await store.devices()).map(secretsKey))].join();
+  return caches.load(STILL_LITERAL, key, () => literalDocuments(context, new Set(documents)));
 }
 
 function rulesDigest(context: RequestContext, devices: readonly DeviceRecord[]): string {

@@ -28,7 +28,12 @@ async function shell(script: string): Promise<{ readonly code: number | null; re
 }
 
 /** A `diff` block edits the file that the text before it names. */
-async function follow(guide: string, setup: string, folder = "", onStart = async (_program: Running): Promise<void> => {}): Promise<readonly string[]> {
+async function follow(
+  guide: string,
+  setup: string,
+  folder = "",
+  onStart = async (_program: Running): Promise<void> => {},
+): Promise<readonly string[]> {
   const blocks = [...guide.matchAll(/(?:`(\S+)`:\n\n```diff|```sh)\n(.*?)\n```/gsu)];
   expect(blocks.flatMap(([, , block]) => block.split("\n")).length).toBeGreaterThan(10);
   const outputs: string[] = [];

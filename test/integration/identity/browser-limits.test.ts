@@ -169,7 +169,7 @@ test("a template that a sign-in link has stored runs no program, whoever uses it
   expectRefused(await site.submit(yaml(service)));
   expectRefused(await site.submit(yaml(outer, { ...service, definition: "outer" })));
   await site.apply(await site.put(yaml(harmless, service)));
-  expectRefused(await site.submitted(await site.api.post("/definitions/key/upgrade", { version: "1", mode: "plan" })));
+  expectRefused(await site.submitted(await site.api.post("/definitions/key/upgrade", { to: "1", mode: "plan" })));
   expect(existsSync(`${program}.ran`)).toBe(false);
 
   await site.put(yaml({ ...template, version: "3" }, service));

@@ -44,7 +44,12 @@ interface GigabitEthernet0/1
 test("planted secrets are imported, compared, written and backed up, and can be read nowhere", async () => {
   const outside = mkdtempSync(join(tmpdir(), "tenure-secrets-"));
   const receiver = await startReceiver();
-  const site = await startSite({ engine: "temporal", temporalStorage: "file", keepsLog: true, config: { webhooks: [receiver.settings] } });
+  const site = await startSite({
+    engine: "temporal",
+    temporalStorage: "file",
+    keepsLog: true,
+    config: { webhooks: [receiver.settings] },
+  });
   site.atEnd(receiver.stop);
   onTestFinished(() => site.stop().finally(() => rmSync(outside, { recursive: true })));
   const cli = commandLine(site);
@@ -114,7 +119,9 @@ test("planted secrets are imported, compared, written and backed up, and can be 
 
   // The search finds what is no secret. Running history is always compressed.
   const kindsWith = (text: string) => placesWith(places, text).map((place) => place.split("/", 2).join("/"));
-  expect(kindsWith("GigabitEthernet0/1")).toEqual(expect.arrayContaining(["data/documents", "backup/documents", "reply/v1"]));
+  expect(kindsWith("GigabitEthernet0/1")).toEqual(
+    expect.arrayContaining(["data/documents", "backup/documents", "reply/v1"]),
+  );
   expect(kindsWith((await site.show("edge")).id)).toEqual(expect.arrayContaining(["data/running", "backup/running"]));
   expect(kindsWith(enforced.plan).join()).toMatch(/temporal\/.*webhook\//u);
   expect(kindsWith('"msg"')).toContain("log");

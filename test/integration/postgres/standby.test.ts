@@ -9,6 +9,7 @@ import { openStore } from "../../../graph/store.ts";
 import { dataPaths } from "../../../runtime/paths.ts";
 import { askFence } from "../../../server/delivery/transactions/fence.ts";
 import { confirmedActivities } from "../../../worker/standby/confirmed-activities.ts";
+import { openPayloadKey } from "../../../worker/temporal/payloads/open-payload-key.ts";
 import { eventually } from "../../support/eventually.ts";
 import { dayStart, fillAged, tellsFrom, testClock } from "../../support/graph-aged-store.ts";
 import { commit, deviceRecord, importBody, testFolder } from "../../support/graph-bodies.ts";
@@ -52,6 +53,15 @@ describe.skipIf(lacksPostgres)("a standby", () => {
     });
     await expect(refuse()).rejects.toMatchObject({ nonRetryable: false, cause: { code: "not-leader" } });
     for (const repeat of repeats) await expect(repeat()).rejects.toThrow("no longer leads");
+  });
+
+  it("gets the payload key of the leader, without asking Temporal", async () => {
+    const url = await postgres.createDatabase();
+    const keyOfNextLeader = async () => {
+      const store = await openStore({ dataFolder: testFolder(), postgres: { url, leaseMs } });
+      return openPayloadKey(store, {} as never).finally(() => store.close());
+    };
+    expect(await keyOfNextLeader()).toEqual(await keyOfNextLeader());
   });
 
   it("follows new segments, a prune and a torn tail, and takes over without a rebuild", async () => {

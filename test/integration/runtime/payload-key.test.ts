@@ -5,7 +5,7 @@ import { msToTs } from "@temporalio/common";
 import { pino } from "pino";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { TaskQueue } from "../../../contract/temporal/task-queue.ts";
-import { nodeFiles } from "../../../graph/disk/files.ts";
+import { realFiles } from "../../../graph/disk/files.ts";
 import { dataPaths } from "../../../runtime/paths.ts";
 import { startDevServer } from "../../../runtime/temporal/dev-server.ts";
 import { PayloadCodec } from "../../../runtime/temporal/payloads/payload-codec.ts";
@@ -26,7 +26,7 @@ test("a new key admits earlier clear text by Temporal's clock, and ends only the
   onTestFinished(() => connection.close());
   const plain = new Client({ connection });
   const paths = dataPaths(testFolder());
-  const store = { paths, claim: { files: nodeFiles, isNew: false } } as never;
+  const store = { paths, claim: { files: realFiles, isNew: false } } as never;
   const open = () => openPayloadKey(store, { temporal, scope: "", logger: pino({ level: "silent" }) });
   const start = (workflowId: string, client = plain) =>
     client.workflow.start("any", { workflowId, taskQueue: TaskQueue.workflows });
@@ -41,7 +41,11 @@ test("a new key admits earlier clear text by Temporal's clock, and ends only the
   const ahead = vi.spyOn(Date, "now").mockReturnValue(Date.now() + HOUR);
   const payloadKey = await open().finally(() => ahead.mockRestore());
   await withClient({ ...temporal, payloadKey }, (keyed) => start("new", keyed));
-  const times = [(await describe("open")).startTime, (await describe("closed")).closeTime, (await describe("new")).startTime];
+  const times = [
+    (await describe("open")).startTime,
+    (await describe("closed")).closeTime,
+    (await describe("new")).startTime,
+  ];
   const codec = new PayloadCodec(payloadKey);
   expect(times.map((time) => codec.predatesKey(msToTs(time.getTime())))).toEqual([true, true, false]);
   expect(await open()).toEqual(payloadKey);

@@ -3,7 +3,6 @@ import { deepStrictEqual, notStrictEqual, strictEqual } from "node:assert/strict
 import { dialectOf } from "../../../codec/cli/dialect.ts";
 import { predict } from "../../../codec/cli/predict/predict.ts";
 import { stateOf, treeOf } from "../../../codec/cli/predict/state.ts";
-import { REDACTED } from "../../../plan/device-test/transcript.ts";
 import { prepare } from "../../../providers/cli/login.ts";
 import { cliWriter, mechanismOf } from "../../../providers/cli/write/cli-writer.ts";
 import { sendCommand } from "../../../providers/cli/write/send-command.ts";
@@ -12,6 +11,7 @@ import { digestOfParts } from "../../../providers/read.ts";
 import { cliModel } from "./dialects.ts";
 import { settingsOf } from "./frr-goals.ts";
 import { scriptedShell } from "./scripted-shell.ts";
+import { REDACTED } from "../../../model/redacted.ts";
 
 const SESSION_NAME = /tenure-[\da-f]{12}/gu;
 const ENTER = /^configure (?:terminal|session \S+$)/u;

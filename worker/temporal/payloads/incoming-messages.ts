@@ -49,7 +49,8 @@ export class IncomingMessages {
 
   #input(start: Start, tickets: UsedTickets): Payload[] | undefined {
     const { workflowType: type, arguments: input, continuedFromExecutionRunId: earlier, parentWorkflowInfo } = start;
-    const [codec, id] = [this.#codec, this.#workflowId];
+    const codec = this.#codec;
+    const id = this.#workflowId;
     if (this.#predatesKey) return input ?? [];
     if (earlier) return codec.decrypt(place.continuation(id, type, earlier), input)?.value;
     if (parentWorkflowInfo) return codec.decrypt(place.child(id, type, parentWorkflowInfo.runId), input)?.value;
@@ -69,7 +70,8 @@ export class IncomingMessages {
     { signalName: name, input }: coresdk.workflow_activation.ISignalWorkflow,
     time: TaskTime,
   ): Payload[] | undefined {
-    const [codec, id] = [this.#codec, this.#workflowId];
+    const codec = this.#codec;
+    const id = this.#workflowId;
     const found =
       codec.decrypt(place.signal(id, name, ""), input) ?? codec.decrypt(place.signal(id, name, this.#runId), input);
     if (found !== undefined) return found.value;
