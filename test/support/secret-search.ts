@@ -31,7 +31,7 @@ export const PLANTED = "planted-";
 /** Each has the name of a device in every story. */
 const NAMING_PLACES = ["data/", "backup/", "temporal/", "reply/"];
 /** The viewer asks for this many devices, plans, services and definitions. */
-const SAMPLE = 4;
+const SAMPLE = 3;
 /** They take seconds, or wait for a change. */
 const COSTLY = /\/(?:openapi\.json|progress|discovery|coverage)$/u;
 

@@ -17,9 +17,12 @@ const BANNER = `<system xmlns="urn:tenure:lab:openconfig-system">
 /** The pages count its nodes, and use its configuration as a test's input. */
 const SHOWN_DEVICE = "ams-sw1";
 
-/** The arguments of `tenure simulate`, with a configuration file in `folder` for each switch of `--shell`. */
+/**
+ * The arguments of `tenure simulate`, with a configuration file in `folder` for each EOS switch of `--shell`. The pages
+ * count the nodes and lines of the IOS switch.
+ */
 export function withPlantedShells(devices: string, folder: string): string {
-  return devices.replace(/(?<= )(?:ios|eos)-[\w.-]+(?= |$)/gu, (release) => {
+  return devices.replace(/(?<= )eos-[\w.-]+(?= |$)/gu, (release) => {
     const name = release.replace(".", "-");
     const file = join(folder, `${name}.cfg`);
     writeFileSync(file, startingConfig(release as Release, name) + SHELL_SECRETS);
