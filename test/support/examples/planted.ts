@@ -14,8 +14,8 @@ const SHELL_SECRETS = `snmp-server community ${PLANTED}community ro\n`;
 /** The models of the example network have no leaf for a secret. */
 const BANNER = `<system xmlns="urn:tenure:lab:openconfig-system">
   <config><motd-banner>see ftp://ops:${PLANTED}banner@example.net</motd-banner></config></system>`;
-/** The pages count its nodes, and use its configuration as a test's input. */
-const SHOWN_DEVICE = "ams-sw1";
+/** The pages count the nodes of the first, and replace its hardware by the second. */
+const SHOWN_DEVICES = ["ams-sw1", "ams-sw2"];
 
 /**
  * The arguments of `tenure simulate`, with a configuration file in `folder` for each EOS switch of `--shell`. The pages
@@ -33,7 +33,7 @@ export function withPlantedShells(devices: string, folder: string): string {
 /** Takes the output of `tenure simulate --control`. Devices that start from the files of a test have their secrets there. */
 export async function plantInExampleNetwork(listing: string): Promise<void> {
   for (const [, name, url] of listing.matchAll(/^(\S+) .* (?:access|edge) .*control (http:\S+)$/gmu)) {
-    if (name === SHOWN_DEVICE) continue;
+    if (SHOWN_DEVICES.includes(name)) continue;
     const reply = await fetch(`${url}/edit`, { method: "POST", body: BANNER });
     expect(reply.status, await reply.text()).toBe(200);
   }
