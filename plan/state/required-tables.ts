@@ -60,7 +60,7 @@ export function requiredTableProblem(
   return `could not read ${titlesText(names)} (${readFailure(first, routing) ?? ""}). ${remedy}`;
 }
 
-/** For the default check, which names what it cannot read: only the tables that the configuration calls for are missed. */
+/** For the default check: only the tables that the configuration calls for are missed. */
 export function withRelevance(tables: readonly StateTable[], routing: Routing): readonly StateTable[] {
   const required = requiredTables(routing);
   return tables.map((table) => {
@@ -72,7 +72,7 @@ export function withRelevance(tables: readonly StateTable[], routing: Routing): 
   });
 }
 
-function requiredTables({ protocols }: Routing): readonly TableName[] {
+export function requiredTables({ protocols }: Routing): readonly TableName[] {
   const prefixes: readonly TableName[] = protocols.includes("bgp") ? ["bgp-received", "bgp-sent"] : [];
   return protocols.length === 0 ? ["interfaces"] : ["interfaces", ...protocols, ...prefixes, "routes"];
 }

@@ -44,7 +44,7 @@ export interface StateSubject {
   readonly witness?: true | undefined;
   /** A loss fails the plan. */
   readonly checked?: true | undefined;
-  /** Nobody asked for the check by name. It starts without the tables that it cannot read, and ignores unrelated losses. */
+  /** Nobody asked for the check by name. It starts without the tables that have no data, and ignores unrelated losses. */
   readonly isDefault?: true | undefined;
   readonly reach?: Reach | undefined;
   /** The transaction cannot reset a session or adjacency on any of its devices. */

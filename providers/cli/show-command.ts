@@ -22,10 +22,13 @@ export function showCommand(template: string, values: Values): string {
   return filled(template, values);
 }
 
+/** The reply to a show command gives no result. The session is still usable. */
+export class ShowCommandError extends Error {}
+
 export function refusedCommand(command: string, refusal: string): Error {
-  return new Error(`the device refused "${command}": ${deviceText(refusal)}`);
+  return new ShowCommandError(`the device refused "${command}": ${deviceText(refusal)}`);
 }
 
 export function unknownOutput(command: string, line: string): Error {
-  return new Error(`unknown output of "${command}": ${deviceText(line)}`);
+  return new ShowCommandError(`unknown output of "${command}": ${deviceText(line)}`);
 }

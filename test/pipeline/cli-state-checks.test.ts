@@ -94,6 +94,18 @@ test("a checked plan needs the neighbors of a router, also as a witness, but not
   expect((await applied("load router @ --witness switch")).state).toBe("applied");
 });
 
+test("the default check needs the sessions of a router, unless they are skipped, but not those of a switch", async () => {
+  const route = "ip route 198.51.100.0 255.255.255.0 192.0.2.7";
+  const router = await added("denied", BGP, refusesNeighbors);
+  await added("unrouted", "", refusesNeighbors);
+  const applied = async (name) => site.apply(await lab.plan(`load ${name} @`, route));
+  expect((await applied("denied")).reason).toMatch(/could not read BGP .*the device refused "show .*--no-check/u);
+  expect(router.log).not.toContain(route);
+  expect((await applied("unrouted")).state).toBe("applied");
+  await lab.ok("device set denied --provider-option skipReads=state-bgp");
+  expect((await applied("denied")).state).toBe("applied");
+});
+
 test("a retry sees the loss on a witness whose first read was refused", async () => {
   const device = await added("c1", "");
   const witness = await added("c2", BGP, refusesNeighbors);

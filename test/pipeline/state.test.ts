@@ -81,13 +81,15 @@ it("waits by default for the hold time of a session that the change could cut", 
   expect((await applied(`set w1 ${WRONG_AS} --settle 0s`)).reason).toContain("BGP session 192.0.2.2: established -> ");
 });
 
-it("names a device that the default check cannot read before the write, and applies the change", async () => {
+it("sends nothing to a device that refuses the first read of the default check", async () => {
   const [device] = await routers(["u1", "u2"]);
   const plan = await cli.plan(`set u1 ${WRONG_AS}`);
   const action = { kind: "fail", tag: "access-denied", message: "no state for you" };
   device.setFaults([{ id: "denied", operation: "get", occurrence: "every", action }]);
-  expect((await site.apply(plan)).state).toBe("applied");
-  expect(await shown(plan)).toMatch(/state: not checked \(.*no state for you/u);
+  const before = device.configXml("running");
+  expect((await site.apply(plan)).reason).toMatch(/could not read interfaces .*no state for you.*--no-check/u);
+  expect(device.configXml("running")).toBe(before);
+  expect((await applied(`set u1 ${WRONG_AS} --no-check`)).state).toBe("applied");
 });
 
 it("gives an agent the reads of a plan, a snapshot and their differences", async () => {

@@ -11,7 +11,7 @@ import { withReadSession } from "../write/write-session.ts";
 import { checkRead } from "./state-of.ts";
 import { breathe } from "../../../runtime/in-turns.ts";
 import { configuredRouting } from "../../../analysis/health/configured-routing.ts";
-import { startProblem, withRelevance } from "../../../plan/state/required-tables.ts";
+import { startProblem } from "../../../plan/state/required-tables.ts";
 import type { HealthWait } from "../../../contract/activities/transaction.ts";
 import { QUIET_SECONDS, hasNeighbors } from "../../../plan/state/evidence.ts";
 import { needsAnotherRead, settlingTime, whileConverging } from "../../../plan/state/settling.ts";
@@ -19,7 +19,7 @@ import { type StateReport, hasLostPrefix, oneMoreFailedRead } from "../../../pla
 import { stateFailures } from "../../../plan/state/state-text.ts";
 import type { StateTable } from "../../../plan/state/tables.ts";
 import type { DeviceConnection } from "../../../providers/capability.ts";
-import { readAnsweredTables, readTables } from "./read-tables.ts";
+import { readAnsweredTables, readDefaultBaseline, readTables } from "./read-tables.ts";
 import { type Moment, recordAfter, recordBefore, tablesRequest } from "./state-steps.ts";
 
 const FORMAT = "tenure-health-baseline/1";
@@ -55,17 +55,13 @@ export async function recordBaseline(attempt: DeviceAttempt): Promise<void> {
     const routing = configuredRouting(attempt.base, planned);
     const request = tablesRequest(attempt, read);
     if (stateReport.isDefault)
-      return recordBefore(
-        attempt,
-        stateReport,
-        withRelevance(await readTables(connection, attempt.base, request), routing),
-      );
+      return recordBefore(attempt, stateReport, await readDefaultBaseline(connection, attempt.base, request, routing));
     const tables = await readAnsweredTables(connection, attempt.base, request);
     const problem = startProblem(tables, routing, stateReport);
     if (problem !== undefined) throw new Error(problem);
     await recordBefore(attempt, stateReport, tables);
   }).catch((error: unknown) => {
-    // Under the default check alone, only the login can fail, as it would for the write.
+    // Under the default check alone, a login fails as it would for the write, and a read names the check itself.
     if (isServerOutage(error) || (stateReport?.isDefault && section.checks === undefined)) throw error;
     const kind = failureKind(error);
     const message = `health check unreadable before the change: ${attempt.describe(error)}`;

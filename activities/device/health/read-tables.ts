@@ -5,6 +5,9 @@ import type { DeviceReference } from "../../../contract/device-reference.ts";
 import { cutText } from "../../../contract/temporal/cut-outcomes.ts";
 import { type TableSource, collectTables } from "../../../plan/state/collect-tables.ts";
 import { withPrefixLists } from "../../../plan/state/list-prefixes.ts";
+import { type Routing, requiredTables, withRelevance } from "../../../plan/state/required-tables.ts";
+import { titlesText } from "../../../plan/state/state-text.ts";
+import { ShowCommandError } from "../../../providers/cli/show-command.ts";
 import { TABLES_FORMAT, type TablesDocument } from "../../../plan/state/state-report.ts";
 import { type StateTable, TABLE_NAMES, withoutTimers } from "../../../plan/state/tables.ts";
 import type { DeviceConnection } from "../../../providers/capability.ts";
@@ -59,6 +62,34 @@ export function readAnsweredTables(
 ): Promise<readonly StateTable[]> {
   const describe = (error: unknown): string => request.describe(isProviderError(error) ? asRefusal(error) : error);
   return readTables(connection, model, { ...request, describe });
+}
+
+/**
+ * The first read of the default check. Throws if the device refuses or fails the read of a required table.
+ * A device that answers without the data may have none, so that table only has a problem.
+ */
+export async function readDefaultBaseline(
+  connection: DeviceConnection,
+  model: DeviceModel,
+  request: TablesRequest,
+  routing: Routing,
+): Promise<readonly StateTable[]> {
+  const failures = new Map<string | undefined, Error>();
+  const describe = (error: unknown): string => {
+    const text = request.describe(error);
+    if (isProviderError(error) || error instanceof ShowCommandError) failures.set(problemText(text), error);
+    return text;
+  };
+  const tables = await readTables(connection, model, { ...request, describe });
+  const required = requiredTables(routing);
+  const unread = tables.find(({ name, problem }) => required.includes(name) && failures.has(problem));
+  if (unread === undefined) return withRelevance(tables, routing);
+  const failure = failures.get(unread.problem);
+  // The workflow retries a lost session.
+  if (isProviderError(failure)) asRefusal(failure);
+  throw new Error(
+    `could not read ${titlesText([unread.name])} for the default check (${unread.problem ?? ""}). Make this state readable, or repeat the command with --no-check`,
+  );
 }
 
 export function problemText(message: string): string {
