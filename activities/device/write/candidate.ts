@@ -7,6 +7,7 @@ import {
   isOwnCandidate,
   touchedMismatches,
 } from "../../../plan/apply/verify-change.ts";
+import { firstForeignNode } from "../../../plan/apply/foreign-nodes.ts";
 import type { Change } from "../../../providers/write.ts";
 import { FencedError, type Snapshot } from "./device-attempt.ts";
 import { StepError } from "./step-error.ts";
@@ -23,7 +24,11 @@ export async function foreignEdits(session: WriteSession, running: Snapshot): Pr
   const candidate = attempt.snapshot(await writer.candidate.read(base.schema));
   const edits = changesSince(base, running.tree, candidate);
   const known = new Set([...running.unmanaged, ...attempt.deletedUnmanaged]);
-  const unmanaged = candidate.unmanaged.find((path) => !known.has(path));
+  const ownPaths = [...base.section.operations.map(({ path }) => path), ...attempt.deletedUnmanaged];
+  const written = new Set(progress.edited === true ? ownPaths : []);
+  const unmanaged =
+    candidate.unmanaged.find((path) => !known.has(path)) ??
+    firstForeignNode(running.read, candidate.read, { quirks: base.profile.quirks, written });
   if (edits.length === 0 && unmanaged === undefined) return undefined;
   if (progress.edited === true && unmanaged === undefined) {
     const seen = await Promise.all([attempt.observed(progress.written), attempt.observed(progress.seen)]);
