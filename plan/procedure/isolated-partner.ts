@@ -1,4 +1,5 @@
 /** Whether the state of a partner shows that it cannot take the traffic of a device that is about to be drained. */
+import { type Subjects, isSameInterface } from "../state/expected-state.ts";
 import { NO_MODEL, PROTOCOLS, type Protocol, type StateTable, isUp, tableIn } from "../state/tables.ts";
 
 /**
@@ -26,6 +27,28 @@ export function lacksUplink(partner: readonly StateTable[], device: readonly Sta
   });
   const { rows = [] } = external(partner);
   return rows.length > 0 && !hasSession(external(partner)) && hasSession(external(device));
+}
+
+/** One of two devices, with its ports and BGP sessions that lead to the other. */
+export interface Facing {
+  readonly tables: readonly StateTable[];
+  readonly toOther: Subjects;
+}
+
+/** True if the partner reaches only the device, while the device reaches further. The drain would cut the partner off too. */
+export function dependsOnDevice(partner: Facing, device: Facing): boolean {
+  return tablesOf(partner.tables, PROTOCOLS).some(hasSession) && !reachesOthers(partner) && reachesOthers(device);
+}
+
+function reachesOthers({ tables, toOther }: Facing): boolean {
+  return tablesOf(tables, PROTOCOLS).some(({ name, rows = [] }) => {
+    const up = rows.filter(({ value }) => isUp(value));
+    if (name === "bgp") return up.some(({ key }) => !toOther.sessions.includes(key));
+    // A shared segment may have further neighbors than the other device.
+    const ports = up.map(({ of = "" }) => toOther.interfaces.find((port) => isSameInterface(of, port)));
+    const neighbors = new Set(up.map(({ key }) => key.split(" ")[0]));
+    return ports.includes(undefined) || neighbors.size > 1;
+  });
 }
 
 function tablesOf(tables: readonly StateTable[], names: readonly string[]): readonly StateTable[] {

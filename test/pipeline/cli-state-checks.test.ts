@@ -82,6 +82,18 @@ test("a device is not drained while its partner has lost its last OSPF neighbor"
   expect(wasChanged(first)).toBe(false);
 });
 
+test("a device is not drained while it is its partner's only neighbor", async () => {
+  const router = (host) => `${OSPF}interface Vlan10\n ip address 198.51.100.${host} 255.255.255.252\n`;
+  const listing = (rows) => (line, run) => (line === "show ip ospf neighbor" ? rows : run());
+  const first = await added("hub1", router(1), listing(neighbor(2) + neighbor(7).replace("Vlan10", "Vlan20")));
+  await added("hub2", router(2), listing(neighbor(1)));
+  const stopped = await site.apply(await lab.create({ each: "hub*", steps: [...DRAINED, CHECK] }));
+  expect(stopped.reason).toContain(
+    "hub2 may carry no traffic, because its only routing sessions that are up lead to hub1",
+  );
+  expect(wasChanged(first)).toBe(false);
+});
+
 test("a checked plan needs the neighbors of a router, also as a witness, but not those of a switch", async () => {
   const router = await added("router", OSPF, refusesNeighbors);
   const access = await added("switch", "", refusesNeighbors);

@@ -1,14 +1,18 @@
 /** With `each`, a device is drained only while the devices that take its traffic answer and have a routing session. */
+import { sessionOf } from "../../../../analysis/health/change-reach.ts";
+import type { LinkEnd } from "../../../../analysis/links/find-links.ts";
 import type { List } from "../../../../contract/list.ts";
 import type { StateOutcome } from "../../../../contract/workflows/state.ts";
 import { loadList } from "../../../../graph/documents/stored-list.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import { visibleText } from "../../../../model/visible-text.ts";
-import { isIsolated, lacksUplink } from "../../../../plan/procedure/isolated-partner.ts";
+import { dependsOnDevice, isIsolated, lacksUplink } from "../../../../plan/procedure/isolated-partner.ts";
 import { isUndo } from "../../../../plan/procedure/steps.ts";
+import type { Subjects } from "../../../../plan/state/expected-state.ts";
 import { type Routing, requiredTableProblem } from "../../../../plan/state/required-tables.ts";
 import type { DeviceTables, StateTable, TableName } from "../../../../plan/state/tables.ts";
 import type { ServerContext } from "../../../inventory/server-context.ts";
+import { networkLinks } from "../../../intent/links/network-links.ts";
 import { runningRouting } from "../../../intent/state/running-routing.ts";
 import { tablesRead } from "../../../intent/state/stored-tables.ts";
 import { requestOf } from "../../../base/stored/stored-procedure.ts";
@@ -100,7 +104,9 @@ async function firstLost(
     if (drained === undefined) continue;
     const { tables } = await tablesRead(store, read);
     const routing = await runningRouting(context, read.device);
-    const cause = sessionProblem({ tables, routing }, drained.tables, uncheckedTables(run, drained.device));
+    const cause =
+      sessionProblem({ tables, routing }, drained.tables, uncheckedTables(run, drained.device)) ??
+      (await dependence(context, { device: read.device, tables }, drained));
     if (cause !== undefined) return noTraffic(store, read.device, cause);
   }
   return undefined;
@@ -116,6 +122,27 @@ function sessionProblem(
   const checked = partner.routing.protocols.filter((protocol) => !unchecked.includes(protocol));
   if (isIsolated(partner.tables, device, checked)) return "it reports no routing session that is up";
   return lacksUplink(partner.tables, device) ? "all its external BGP sessions are down" : undefined;
+}
+
+async function dependence(
+  context: ServerContext,
+  partner: Pick<DeviceTables, "device" | "tables">,
+  drained: Pick<DeviceTables, "device" | "tables">,
+): Promise<string | undefined> {
+  const { links } = await networkLinks(context, [drained.device]);
+  const shared = links.filter(({ far }) => far.device === partner.device);
+  const isDependent = dependsOnDevice(
+    { tables: partner.tables, toOther: subjectsOf(shared.map(({ far }) => far)) },
+    { tables: drained.tables, toOther: subjectsOf(shared.map(({ near }) => near)) },
+  );
+  return isDependent ? `its only routing sessions that are up lead to ${shared[0]?.near.name ?? ""}` : undefined;
+}
+
+function subjectsOf(ends: readonly LinkEnd[]): Subjects {
+  return {
+    interfaces: ends.flatMap(({ port, peer }) => (peer === undefined ? port.name : [])),
+    sessions: ends.flatMap(({ peer }) => (peer === undefined ? [] : sessionOf(peer))),
+  };
 }
 
 async function noTraffic(store: GraphStore, partner: string, cause: string): Promise<LostPartner> {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isIsolated, lacksUplink } from "../../../../plan/procedure/isolated-partner.ts";
+import { dependsOnDevice, isIsolated, lacksUplink } from "../../../../plan/procedure/isolated-partner.ts";
 import { NO_MODEL } from "../../../../plan/state/tables.ts";
 
 const table = (name, ...values) => ({ name, rows: values.map((value, index) => ({ key: String(index), value })) });
@@ -36,4 +36,36 @@ test.each([
   ["has lost its uplink, like the device", edge("active"), edge("idle"), false],
 ])("a partner with an iBGP session that %s", (_, partner, device, expected) => {
   expect(lacksUplink(partner, device)).toBe(expected);
+});
+
+const MUTUAL = { key: "192.0.2.1", value: "established" };
+const ADJACENT = { key: "10.0.0.1 on Gi0/1", of: "Gi0/1", value: "full" };
+const facing = (bgp, ospf = []) => ({
+  tables: [
+    { name: "bgp", rows: bgp },
+    { name: "ospf", rows: ospf },
+  ],
+  toOther: { interfaces: ["GigabitEthernet0/1"], sessions: [MUTUAL.key] },
+});
+const reflector = (value) => ({ key: "192.0.2.9", value });
+const CONNECTED = facing([MUTUAL, reflector("established")], [ADJACENT]);
+
+test.each([
+  ["has no other that is up", facing([MUTUAL, reflector("active")], [ADJACENT]), CONNECTED, true],
+  ["has another session", CONNECTED, CONNECTED, false],
+  [
+    "has a neighbor on another port",
+    facing([MUTUAL], [{ key: "c on Gi0/2", of: "Gi0/2", value: "full" }]),
+    CONNECTED,
+    false,
+  ],
+  [
+    "has a second neighbor on that segment",
+    facing([], [ADJACENT, { ...ADJACENT, key: "c on Gi0/1" }]),
+    CONNECTED,
+    false,
+  ],
+  ["has no other, like the device", facing([MUTUAL]), facing([MUTUAL]), false],
+])("a partner with a session to the device that %s", (_, partner, device, expected) => {
+  expect(dependsOnDevice(partner, device)).toBe(expected);
 });
