@@ -55,6 +55,7 @@ export function* textProblems(
   );
   const all = [
     ...refused.flat(),
+    ...typing.typed.flatMap((each) => otherDefaults(each) ?? []),
     ...typing.misses.flatMap((each) => shortNegation(each) ?? []),
     ...mistyped.flat().map(asUnmatched),
     ...added.flatMap((each) => unsendableText(dialect, each) ?? []),
@@ -63,6 +64,22 @@ export function* textProblems(
   ];
   const byNumber = new Map(all.reverse().map((each) => [each.number, each]));
   return [...byNumber.values()].sort((a, b) => a.number - b.number);
+}
+
+/** Unlike the other fixed lines, this one decides what the rest of the text means. */
+const DEFAULTS_PATTERN = "frr-defaults";
+
+function otherDefaults(typed: TypedLine): LineProblem | undefined {
+  const { before, prediction } = typed;
+  if (prediction.kind === "refused") return undefined;
+  const changed = prediction.changes.find(({ pattern }) => pattern.name === DEFAULTS_PATTERN);
+  const present = changed && lineAt(before, changed.path);
+  if (present === undefined) return undefined;
+  return problemAt(
+    typed,
+    `the device has ${JSON.stringify(present.text)}, so its timers and policies would differ from the text, and no command changes that`,
+    "change it in the device's frr.conf and restart FRR, or delete this line and write the settings that it implies",
+  );
 }
 
 /** The permission for lines without a pattern lifts it. */

@@ -93,6 +93,11 @@ describe("a replacement", () => {
     ]);
   });
 
+  test.for([[["/"]], [[]]])("refuses a text for other defaults than the router's, replacing %j", ([replaced]) => {
+    const file = EDGE_ROUTER.replace("traditional", "datacenter");
+    expect(() => router().load(file, replaced)).toThrow('the device has "frr defaults traditional"');
+  });
+
   test("takes the device's own lines as they are, even those that the dialect would refuse or rewrite", () => {
     const device = router(
       `${PRINTED}route-map A permit 1\n set community 1:9 1:2\n set weight x\nfuture\n interface e9`,
