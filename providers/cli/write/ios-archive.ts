@@ -8,6 +8,11 @@ import { filled, sessionCommands } from "./session-commands.ts";
 const NO_ARCHIVE = /Archive feature not enabled|Archive path not configured/iu;
 const START = "Time configured";
 const MAX_MINUTES = 120;
+/** As in `22:50:48 UTC Sat Feb 21 2009`. */
+const START_TIME = /(?<time>\d\d:\d\d:\d\d)\S* \S+ \w+ (?<date>\w+ +\d+ \d{4})/u;
+/** Time zones differ by a multiple of 15 minutes, and by at most 26 hours. */
+const ZONE_STEP_MS = 15 * 60_000;
+const MAX_ZONE_SHIFT_MS = 26 * 3_600_000;
 
 export async function iosArchive(shell: Shell): Promise<Mechanism> {
   const direct = terminal(shell);
@@ -75,10 +80,25 @@ function minutesOf(seconds: number): number {
 async function settle(shell: Shell, own: string | undefined, command: string): Promise<PendingCommitReply> {
   const pending = await pendingTimer(shell);
   if (pending === undefined) return { kind: "not-pending", message: "no rollback timer is running" };
-  if (pending !== own) throw timerRuns(shell, `not known to be that of this plan: ${pending}`);
+  if (!isSameTimer(pending, own)) throw timerRuns(shell, `not known to be that of this plan: ${pending}`);
   const output = await shell.runAndLearn(command, { timeout: "commit" });
-  if ((await pendingTimer(shell)) === own) throw refusal(shell, command, output);
+  if (isSameTimer(await pendingTimer(shell), own)) throw refusal(shell, command, output);
   return { kind: "done", warnings: [] };
+}
+
+/** The start is printed in the present time zone, which the change or summer time may have altered. */
+function isSameTimer(shown: string | undefined, own: string | undefined): boolean {
+  if (shown === undefined || own === undefined) return false;
+  if (shown === own) return true;
+  const shift = Math.abs(startOf(shown) - startOf(own));
+  const isShifted = shift % ZONE_STEP_MS === 0 && shift <= MAX_ZONE_SHIFT_MS;
+  return isShifted && shown.replace(START_TIME, "") === own.replace(START_TIME, "");
+}
+
+/** NaN for an unknown form. */
+function startOf(timer: string): number {
+  const { time, date } = START_TIME.exec(timer)?.groups ?? {};
+  return time === undefined || date === undefined ? NaN : Date.parse(`${date} ${time} UTC`);
 }
 
 /** Any other answer leaves the state unknown, like no answer. */

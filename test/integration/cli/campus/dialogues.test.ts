@@ -131,3 +131,32 @@ test.for([
   const { shell } = terminal({ shell: { write: "eos-session" } }, { [command]: output });
   await expect((await mechanismOf(shell, shell.rules)).requireIdle()).rejects.toThrow("session other");
 });
+
+const TIMERS = "show archive config rollback timer";
+const timerOf = (start, user = "tenure") => [
+  `Time configured(or reconfigured): ${start}`,
+  "Timer value: 10 min",
+  `User: ${user}`,
+];
+
+test.for([
+  ["23:50:48 CET Sat Feb 21 2009", "tenure", true],
+  ["04:35:48 NPT Sun Feb 22 2009", "tenure", true],
+  ["23:50:48 CET Sat Feb 21 2009", "alice", false],
+  ["22:53:48 UTC Sat Feb 21 2009", "tenure", false],
+  ["22:50:48 UTC Mon Feb 23 2009", "tenure", false],
+])("an IOS timer shown as started at %s by %s is the plan's own: %s", async ([start, user, isOwn]) => {
+  const { shell, log } = terminal(ios.profile, {
+    "show archive": "The next archive file will be named flash:backup-0",
+    "configure confirm": "",
+    get [TIMERS]() {
+      return log.includes("configure confirm")
+        ? "%No Rollback Confirmed Change pending"
+        : timerOf(start, user).join("\n");
+    },
+  });
+  const { confirmedCommit } = await mechanismOf(shell, shell.rules);
+  const confirmed = confirmedCommit.confirm(timerOf("22:50:48 UTC Sat Feb 21 2009").join("; "));
+  if (isOwn) expect(await confirmed).toMatchObject({ kind: "done" });
+  else await expect(confirmed).rejects.toThrow("not known to be that of this plan");
+});
