@@ -81,6 +81,13 @@ export function addedManagementPaths(
   return [...byReferences, ...userEntries(tree, addedLeafs).flatMap((entry) => now.around(entry))];
 }
 
+/** Each interface that has an address, with its surroundings. */
+export function addressedInterfaces(tree: DataTree, { softReferences }: ManagementHints): readonly InstancePath[] {
+  const surroundings = new Surroundings(tree, softReferences);
+  const entries = new Map(interfacesWith(tree, ANY_ADDRESS).map((path) => [formatInstancePath(path), path]));
+  return [...entries.values()].flatMap((entry) => surroundings.around(entry));
+}
+
 /** The nodes that these refer to, such as the ACL in the `access-class` of a terminal line. */
 export function referredNodes(
   tree: DataTree,

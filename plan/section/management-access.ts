@@ -1,18 +1,31 @@
 /** The configuration that Tenure's own session depends on, before and after a plan. */
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
+import { PathIndex } from "../../model/paths/path-index.ts";
 import { type PathPattern, matchPattern } from "../../model/paths/path-pattern.ts";
 import type { Schema } from "../../model/schema.ts";
 import { type DataTree, findNode } from "../../model/tree.ts";
+import { isLoopbackAddress } from "../../model/values/address-bits.ts";
 import { referredPaths } from "../cli/references.ts";
 import type { DeviceProfile } from "../device/device-profile.ts";
 import { readProfilePath } from "../device/profile/profile-path.ts";
 import type { Finding } from "../finding.ts";
-import { type ManagementAccess, type ManagementHints, findManagementPath, referredNodes } from "../management-path.ts";
+import {
+  type ManagementAccess,
+  type ManagementHints,
+  addressedInterfaces,
+  findManagementPath,
+  referredNodes,
+} from "../management-path.ts";
+import { type Operation, pathsOf } from "../operation.ts";
 import { SchemaReferences } from "../order/schema-references.ts";
 import type { PlanningInput } from "./planning-input.ts";
 
 /** An ACL that the plan binds to the management interface counts too. */
-export function managementOf(input: PlanningInput, expected: DataTree): Management {
+export function managementOf(
+  input: PlanningInput,
+  expected: DataTree,
+  operations: readonly Operation[] = [],
+): Management {
   const { profile, observed } = input;
   // The session's path, as the device reports it or as the roles of its lines give it, is more exact than its address.
   const isTraced = profile.shell?.access !== undefined || profile.roles?.address !== undefined;
@@ -28,11 +41,21 @@ export function managementOf(input: PlanningInput, expected: DataTree): Manageme
   const lacksTimer = input.access.lacksTimer === true && !isTraced;
   const filters = lacksTimer ? [observed.tree, expected].flatMap((tree) => controlPlaneFilters(profile, tree)) : [];
   const missing = now.missing.filter((each) => !isGuarded[each]);
+  // Behind NAT any interface may carry the session. A device on the worker's own host needs none.
+  const isGuessed = lacksTimer && missing.includes("address") && !isLoopbackAddress(access.address);
+  const guessed = isGuessed ? touchedPaths(addressedInterfaces(observed.tree, hints), operations) : [];
   return {
     access: { ...input.access, lacksTimer },
-    paths: [...selected, ...filters, ...now.paths, ...findManagementPath(expected, access, hints).paths],
+    paths: [...selected, ...filters, ...guessed, ...now.paths, ...findManagementPath(expected, access, hints).paths],
     findings: missing.length === 0 ? [] : [{ kind: "management-path-unknown", path: "/", missing }],
   };
+}
+
+/** The paths of the operations that touch these nodes, apart from descriptions. */
+function touchedPaths(nodes: readonly InstancePath[], operations: readonly Operation[]): readonly InstancePath[] {
+  const index = new PathIndex<true>();
+  for (const path of nodes) index.add(path, true);
+  return operations.flatMap(pathsOf).filter((path) => path.at(-1)?.name !== "description" && index.overlaps(path));
 }
 
 /** As in `/system/control-plane-traffic`, `/native/control-plane`, `/acl/cpm-filter` and `/System/copp-items`. */

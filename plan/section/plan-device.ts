@@ -82,7 +82,9 @@ export function* planDevice(input: PlanningInput): Steps<DevicePlan> {
     input.protocol,
   );
   const management: Management =
-    operations.length === 0 ? { access: input.access, paths: [], findings: [] } : managementOf(input, expected);
+    operations.length === 0
+      ? { access: input.access, paths: [], findings: [] }
+      : managementOf(input, expected, operations);
   yield;
   const validation = validate(planning, expected, accepted);
   yield;

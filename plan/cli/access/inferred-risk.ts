@@ -102,7 +102,7 @@ function guessedThreats(change: NetworkChange, session: KnownSession, threatsTo:
 
 function endThreats(change: NetworkChange, end: SessionEnd): Threats {
   const { likely, possible } = routeThreats(change, end);
-  return { likely: [...linkThreats(change, end.port), ...likely], possible };
+  return { likely: [...linkThreats(change, end.port, end.guardsSessions), ...likely], possible };
 }
 
 function endsOf({ ports }: Network, session: KnownSession): readonly Block[] {

@@ -10,7 +10,8 @@ import { type Block, SWITCHING_ROLES, mayTrunk, modeOf, naming } from "../roles/
 import { matchedLines } from "../roles/role-index.ts";
 import { harmfulWithNamed } from "./named-lines.ts";
 
-export function linkThreats(change: NetworkChange, port: Block): readonly PlacedLine[] {
+/** `lacksTimer`: nothing would end a lock-out, so in a VLAN without a trunk each access port counts. */
+export function linkThreats(change: NetworkChange, port: Block, lacksTimer = false): readonly PlacedLine[] {
   const { before } = change;
   const own = harmfulWithNamed(change, ({ ports }) => ports.get(port.name)?.lines ?? []);
   const members = before.membersOf(port).filter(isEnabled);
@@ -20,7 +21,7 @@ export function linkThreats(change: NetworkChange, port: Block): readonly Placed
     ...own.filter((line) => !before.has(line, ...SWITCHING_ROLES)),
     ...ifAllAreCut(members.map((member) => memberThreats(change, port, member))),
     ...(parent === undefined ? [] : linkThreats(change, parent)),
-    ...(vlan === undefined ? [] : vlanThreats(change, Number(vlan))),
+    ...(vlan === undefined ? [] : vlanThreats(change, Number(vlan), lacksTimer)),
   ];
 }
 
@@ -40,7 +41,7 @@ function memberThreats(change: NetworkChange, bundle: Block, member: Block): rea
   return [...linkThreats(change, member), ...diverging];
 }
 
-function vlanThreats(change: NetworkChange, vlan: number): readonly PlacedLine[] {
+function vlanThreats(change: NetworkChange, vlan: number, lacksTimer: boolean): readonly PlacedLine[] {
   const { before, after } = change;
   const carriers = [...before.ports.values()].filter(
     (port) => isEnabled(port) && !port.has("member") && before.tagging(port, vlan) !== undefined,
@@ -50,6 +51,8 @@ function vlanThreats(change: NetworkChange, vlan: number): readonly PlacedLine[]
     ...linkThreats(change, port),
     ...switchingThreats(change, port, vlan),
   ];
+  const accessThreats = (): readonly PlacedLine[] =>
+    lacksTimer ? carriers.flatMap(threatsTo) : ifAllAreCut(carriers.map(threatsTo));
   const isTrusted = uplinks.length > 0 && uplinks.every(({ name }) => after.ports.get(name)?.has("trusted"));
   const filters = naming(after.all("vlanFilter"), vlan).filter(({ groups }) => !(isTrusted && "untrusted" in groups));
   return [
@@ -57,7 +60,7 @@ function vlanThreats(change: NetworkChange, vlan: number): readonly PlacedLine[]
     ...change.changed((side) => matchedLines(side.all("allTrunks"))),
     ...change.written(matchedLines(filters)),
     ...change.lost(matchedLines(naming(before.all("vni"), vlan))),
-    ...(uplinks.length > 0 ? uplinks.flatMap(threatsTo) : ifAllAreCut(carriers.map(threatsTo))),
+    ...(uplinks.length > 0 ? uplinks.flatMap(threatsTo) : accessThreats()),
   ];
 }
 

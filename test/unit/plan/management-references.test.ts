@@ -1,15 +1,18 @@
 import { expect, test } from "vitest";
 import { formatInstancePath } from "../../../model/path.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
+import { compare } from "../../../plan/compare/compare.ts";
+import { standardProfile } from "../../../plan/device/profile/standard-profile.ts";
 import { addedManagementPaths } from "../../../plan/management-path.ts";
-import { controlPlaneFilters, profileManagementPaths } from "../../../plan/section/management-access.ts";
+import { controlPlaneFilters, managementOf, profileManagementPaths } from "../../../plan/section/management-access.ts";
 import { jsonTree } from "../../support/json-tree.ts";
 import { valueOf } from "../../support/results.ts";
 
 const text = `module m { namespace "urn:m"; prefix m;
   list filter { key name; leaf name { type string; } }
   list vrf { key name; leaf name { type leafref { path "../config/name"; } } container config { leaf name { type string; } } }
-  list interface { key name; leaf name { type string; } leaf ip { type string; } leaf filter { type string; } }
+  list interface { key name; leaf name { type string; } leaf ip { type string; } leaf filter { type string; }
+    leaf description { type string; } }
   container system { container control-plane-traffic { leaf acl { type leafref { path "/filter/name"; } } } }
   container ssh { leaf filter { type string; } leaf vrf { type leafref { path "/vrf/config/name"; } } } }`;
 const schema = valueOf(compileYang([{ name: "m", text }], { implement: "all", features: "all" }));
@@ -48,4 +51,26 @@ test("a control-plane filter covers the access list that it names", () => {
     "/m:filter[name='b']",
     "/m:system/control-plane-traffic",
   ]);
+});
+
+const ports = (e0, e1) =>
+  jsonTree(schema, {
+    "m:interface": [
+      { name: "e0", ip: "192.0.2.1/24", ...e0 },
+      { name: "e1", ...e1 },
+    ],
+  });
+
+test.each([
+  ["an interface with an address", {}, ports({ filter: "a" }), ["/m:interface[name='e0']/filter"]],
+  ["its description", {}, ports({ description: "uplink" }), []],
+  ["an interface without one", {}, ports({}, { filter: "a" }), []],
+  ["a device with a rollback timer", { lacksTimer: false }, ports({ filter: "a" }), []],
+  ["a device on the worker's host", { address: "127.0.0.1" }, ports({ filter: "a" }), []],
+])("with an unidentified address, the management access in a change to %s", (_, session, after, paths) => {
+  const before = ports();
+  const access = { address: "198.51.100.1", user: "", lacksTimer: true, ...session };
+  const { operations } = compare(after, before, { defaultsMode: "explicit" });
+  const input = { profile: standardProfile("restconf"), access, observed: { tree: before } };
+  expect(texts(managementOf(input, after, operations).paths)).toEqual(paths);
 });

@@ -138,6 +138,13 @@ describe.each([
     expect(verdict(model, swap("2.49", "2.50"), { user: "remote" })).toBe("guarded");
   });
 
+  test("without a rollback timer, each access port of a VLAN without a trunk counts", () => {
+    const config = `${CONFIG.replace("10,20", "20")}interface Ethernet5\n switchport access vlan 10\n`;
+    expect(verdict(model, shut("Ethernet3"), { config })).toBe("free");
+    expect(verdict(model, shut("Ethernet3"), { config, lacksTimer: true })).toBe("guarded");
+    expect(verdict(model, shut("Ethernet3"), { lacksTimer: true })).toBe("free");
+  });
+
   test("behind NAT every interface counts, until the address is stated", () => {
     const nat = { address: "198.51.100.1" };
     expect(verdict(model, shut("Vlan20"), nat)).toBe("guarded");
