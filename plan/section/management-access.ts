@@ -3,7 +3,15 @@ import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import { PathIndex } from "../../model/paths/path-index.ts";
 import { type PathPattern, matchPattern } from "../../model/paths/path-pattern.ts";
 import type { Schema } from "../../model/schema.ts";
-import { type DataTree, findNode } from "../../model/tree.ts";
+import {
+  type Children,
+  type DataNode,
+  type DataTree,
+  childrenIn,
+  entryKeys,
+  findNode,
+  segmentOf,
+} from "../../model/tree.ts";
 import { isLoopbackAddress } from "../../model/values/address-bits.ts";
 import { referredPaths } from "../cli/references.ts";
 import type { DeviceProfile } from "../device/device-profile.ts";
@@ -43,16 +51,20 @@ export function managementOf(
   const missing = now.missing.filter((each) => !isGuarded[each]);
   // Behind NAT any interface may carry the session. A device on the worker's own host needs none.
   const isGuessed = lacksTimer && missing.includes("address") && !isLoopbackAddress(access.address);
-  const guessed = isGuessed ? touchedPaths(addressedInterfaces(observed.tree, hints), operations) : [];
+  const possible = isGuessed ? addressedInterfaces(observed.tree, hints) : [];
+  const guessed = touchedPaths([...possible, ...boundTemplates(observed.tree, possible, hints)], operations);
+  const found = [...selected, ...now.paths, ...findManagementPath(expected, access, hints).paths];
+  const templates = [observed.tree, expected].flatMap((tree) => boundTemplates(tree, found, hints));
   return {
     access: { ...input.access, lacksTimer },
-    paths: [...selected, ...filters, ...guessed, ...now.paths, ...findManagementPath(expected, access, hints).paths],
+    paths: [...found, ...templates, ...filters, ...guessed],
     findings: missing.length === 0 ? [] : [{ kind: "management-path-unknown", path: "/", missing }],
   };
 }
 
 /** The paths of the operations that touch these nodes, apart from descriptions. */
 function touchedPaths(nodes: readonly InstancePath[], operations: readonly Operation[]): readonly InstancePath[] {
+  if (nodes.length === 0) return nodes;
   const index = new PathIndex<true>();
   for (const path of nodes) index.add(path, true);
   return operations.flatMap(pathsOf).filter((path) => path.at(-1)?.name !== "description" && index.overlaps(path));
@@ -61,17 +73,63 @@ function touchedPaths(nodes: readonly InstancePath[], operations: readonly Opera
 /** As in `/system/control-plane-traffic`, `/native/control-plane`, `/acl/cpm-filter` and `/System/copp-items`. */
 const CONTROL_PLANE = /^(?:control-plane|cpm-filter|copp)\b/u;
 
-/** The containers at the top two levels that filter traffic to the device itself, and the ACLs that they name. */
+/** The nodes that filter traffic to the device itself, the ACLs that they name, and the prefix lists of those. */
 export function controlPlaneFilters({ quirks }: DeviceProfile, tree: DataTree): readonly InstancePath[] {
   const chains = [...tree.schema.roots.values()].flatMap((root) => [
     [root],
     ...Array.from(root.kind === "container" ? root.children.values() : [], (child) => [root, child]),
   ]);
-  const paths = chains
+  const containers = chains
     .filter((chain) => chain.at(-1)?.kind === "container" && CONTROL_PLANE.test(chain.at(-1)?.name ?? ""))
     .map((chain): InstancePath => chain.map(({ module, name }) => ({ kind: "node", module, name })))
     .filter((path) => findNode(tree, path) !== undefined);
-  return paths.length === 0 ? paths : [...paths, ...referredNodes(tree, paths, quirks.softReferences)];
+  const paths = [...containers, ...loopbackFilters(tree)];
+  if (paths.length === 0) return paths;
+  const lists = referredNodes(tree, paths, quirks.softReferences);
+  return [...paths, ...lists, ...referredNodes(tree, lists, quirks.softReferences)];
+}
+
+/** Junos filters its control plane on `lo0`. */
+function loopbackFilters(tree: DataTree): readonly InstancePath[] {
+  return located(tree.roots, [], "configuration/interfaces/interface")
+    .filter(({ node }) => keyOf(node) === "lo0")
+    .flatMap(({ node, path }) => located(childrenIn(node), path, "unit/family/*/filter"))
+    .map(({ path }) => path);
+}
+
+/** The interface templates of IOS-XE from which these nodes take settings, and the nodes that the templates name. */
+function boundTemplates(
+  tree: DataTree,
+  users: readonly InstancePath[],
+  hints: ManagementHints,
+): readonly InstancePath[] {
+  const defined = located(tree.roots, [], "native/template/template_details");
+  if (defined.length === 0) return [];
+  const sourcesOf = (node: DataNode): readonly (string | undefined)[] =>
+    located(childrenIn(node), [], "source/template/template-name").map((source) => keyOf(source.node));
+  const names = new Set(users.flatMap((path) => findNode(tree, path) ?? []).flatMap(sourcesOf));
+  const paths = defined.filter(({ node }) => names.has(keyOf(node))).map(({ path }) => path);
+  return [...paths, ...referredNodes(tree, paths, hints.softReferences)];
+}
+
+interface Located {
+  readonly node: DataNode;
+  readonly path: InstancePath;
+}
+
+/** By local names, since the modules differ between releases. `*` matches any name. */
+function located(children: Children, above: InstancePath, steps: string): readonly Located[] {
+  const [step, ...rest] = steps.split("/");
+  return [...children.values()]
+    .filter(({ schema }) => step === "*" || schema.name === step)
+    .flatMap((node) => {
+      const path = [...above, segmentOf(node)];
+      return rest.length === 0 ? { node, path } : located(childrenIn(node), path, rest.join("/"));
+    });
+}
+
+function keyOf(node: DataNode): string | undefined {
+  return node.kind === "entry" ? entryKeys(node)[0]?.value : undefined;
 }
 
 export function managementHints({ userLeafs, quirks }: DeviceProfile): ManagementHints {
