@@ -493,9 +493,9 @@ export class ConfigNode {
     this.#yield({ reason, field, message });
   }
 
-  /** The plan shows it as a warning. */
-  warn(field: string, message: string): void {
-    this.#mapping.warnings.push({ field, message });
+  /** The plan shows it as a warning. See `ResourceNote` for `remedy`. */
+  warn(field: string, message: string, remedy?: string): void {
+    this.#mapping.warnings.push({ field, message, ...(remedy !== undefined && { remedy }) });
   }
 
   /** The plan warns if the value has another effect on another target. */

@@ -81,6 +81,8 @@ export interface ResourceItem {
 export interface ResourceNote {
   readonly field: string;
   readonly message: string;
+  /** With it, a user's put is refused instead of warned. It says how a document asks for the effect, or avoids it. */
+  readonly remedy?: string | undefined;
 }
 
 /** What a field's value does on one platform, if it does something else on others. */

@@ -38,7 +38,13 @@ export function keptPolicies(
     const placed = chain.flatMap((name) => (name === next ? [policy, name] : name));
     const result = [...new Set([...placed, policy])].filter((name) => name === policy || kept.includes(name));
     const outcome = "and the first policy that accepts or rejects a route decides";
-    root.deviates(field, `the ${direction} chain is ${result.join(", ")}, ${outcome}; ${remedy} it`);
+    const isUnrequested = exclusive === undefined && !chain.includes(policy);
+    root.deviates(field);
+    root.warn(
+      field,
+      `the ${direction} chain is ${result.join(", ")}, ${outcome}; ${remedy} it`,
+      isUnrequested ? `if that chain is intended, list it in ${field}, or give exclusive: false` : undefined,
+    );
   }
   return kept;
 }

@@ -39,6 +39,7 @@ import { brokenDocuments, decisionFinder, statusWrites } from "./put-statuses.ts
 import type { DeviceAccess } from "../resources/removal/management-access.ts";
 import { remnantErrors } from "../resources/remnants.ts";
 import { unfilteredPeers } from "../resources/unfiltered-peers.ts";
+import { unrequestedEffects } from "../resources/unrequested-effects.ts";
 import { withSubject } from "../../model/error-subject.ts";
 
 export type { Change, PutInstance, RemoveInstance } from "./change.ts";
@@ -71,7 +72,7 @@ export interface ProposeOptions {
   readonly accessOf?: ((device: DeviceId) => DeviceAccess | undefined) | undefined;
   /** The instances whose documents must hold afterwards, with their positions. Default: the puts. */
   readonly submitted?: ReadonlyMap<string, SourcePosition>;
-  /** The instances whose new external peers need policies. Default: none. */
+  /** The instances that get the refusals of `guardedPut`. Default: none. */
   readonly guarded?: ReadonlySet<string> | undefined;
 }
 
@@ -83,7 +84,7 @@ export interface ProposeOptions {
  * whose status changes (the basis must cover them). `schemas` has a schema for each of these devices.
  *
  * Errors: `conflict` and `unknown-service`, all of them; else `dependency-cycle`, all of them; else `parent-missing`;
- * else `ReadBackDiffers` and `unfiltered-peer`.
+ * else `ReadBackDiffers`, `unfiltered-peer` and `unrequested-effect`.
  */
 export function* proposeInSteps(
   state: DesiredState,
@@ -142,6 +143,7 @@ export function* proposeInSteps(
         ...remnantErrors(draft, on(id), state.services),
         ...heldParts(draft, on(id), state.services),
         ...unfilteredPeers(draft, on(id), state.services, options.guarded),
+        ...unrequestedEffects(on(id), options.guarded),
       ],
     ]),
   );

@@ -1,4 +1,4 @@
-/** The put of a user's documents. It also refuses what they must ask for: a wait, and a peer without policies. */
+/** The put of a user's documents. It also refuses what they must ask for: a wait, a peer without policies, and a harmful effect. */
 import { type Result, failure } from "../../model/diagnostic.ts";
 import type { PutInstance } from "../ownership/propose.ts";
 import type { PresentState } from "./present-state.ts";

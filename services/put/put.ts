@@ -38,7 +38,7 @@ export async function compilePut(request: PutRequest, present: PresentState): Pr
   return wider === undefined ? compiled : compileChanges(context, wider);
 }
 
-/** The second half of `put`. The new peers of the `guarded` services need policies. */
+/** The second half of `put`. The `guarded` services get the refusals of `guardedPut`. */
 export async function proposePut(compiled: CompiledPut, guarded?: ReadonlySet<string>): Promise<Result<ProposedPut>> {
   const narrow = await proposeIn(compiled.state, compiled, guarded);
   if (narrow.kind === "error") return narrow;

@@ -8,6 +8,7 @@ import { type PresentInputs, outdatedReasons, presentInputs } from "../inputs/ou
 import type { Change, PutInstance } from "../ownership/propose.ts";
 import { waitingDevices } from "../resources/conditions.ts";
 import { UNFILTERED_PEER } from "../resources/unfiltered-peers.ts";
+import { UNREQUESTED_EFFECT } from "../resources/unrequested-effects.ts";
 import type { PresentState } from "./present-state.ts";
 import { previousDocument } from "./previous-document.ts";
 import type { PutContext } from "./put-context.ts";
@@ -114,7 +115,7 @@ async function retry(
   return options.allocator?.record(retried) ?? retried;
 }
 
-/** A retried service also keeps waiting if its result does not read back as its document, or has an unfiltered peer. */
+/** A retried service also keeps waiting if its result does not read back as its document, or needs a request that it lacks. */
 export function withoutRefusedRetries(
   changes: readonly Change[],
   retried: readonly PutInstance[],
@@ -122,7 +123,7 @@ export function withoutRefusedRetries(
 ): readonly Change[] {
   if (result.kind === "ok") return changes;
   const places = result.diagnostics.flatMap(({ code, places }) =>
-    code === "ReadBackDiffers" || code === UNFILTERED_PEER ? places : [],
+    code === "ReadBackDiffers" || code === UNFILTERED_PEER || code === UNREQUESTED_EFFECT ? places : [],
   );
   const sources = new Set(places.flatMap((place) => (place.kind === "source" ? place.position.source : [])));
   const isRefused = ({ edits }: PutInstance): boolean =>

@@ -1,4 +1,4 @@
-/** What the put of a user's documents refuses until they ask for it: a peer without policies, and a wait. */
+/** What the put of a user's documents refuses until they ask for it: a peer without policies, a wait, and harmful effects. */
 import { describe, expect, test } from "vitest";
 import { cliLab } from "../../support/resources/cli-lab.ts";
 import { importedLab } from "../../support/resources/imported.ts";
@@ -62,5 +62,42 @@ describe("a resource that needs missing configuration", () => {
     ]);
     await lab.put([bgp]);
     expect(lab.text()).toContain("192.0.2.1");
+  });
+});
+
+describe("a policy for a peer that has another", () => {
+  const strict = (more: object = {}) => peer({ importPolicy: "strict" }, more);
+
+  async function withOpenPeer(): Promise<ResourceLab> {
+    const lab = await importedLab("junos", [
+      ["BGP", BGP],
+      ["RoutingPolicy", POLICY],
+      ["RoutingPolicy", { name: "strict", statements: [{ name: 10, action: "reject" }] }],
+      ["BGPPeer", { address: "192.0.2.1", peerAs: 64511, importPolicy: "edge" }],
+    ]);
+    return Object.assign(lab, { isGuarded: true });
+  }
+
+  test("is refused until the document says whether the other stays", async () => {
+    const lab = await withOpenPeer();
+    expect(await refusals(lab, strict())).toMatch(/^unrequested-effect .*the import chain is edge, strict/u);
+    for (const each of [
+      strict({ exclusive: true }),
+      strict({ exclusive: false }),
+      peer({ importPolicy: ["edge", "strict"] }),
+    ])
+      expect(await refusals(lab, each)).toBe("");
+  });
+
+  test("is accepted if the chain has it already", async () => {
+    const lab = await withOpenPeer();
+    await lab.put([strict({ exclusive: false })]);
+    expect(await refusals(lab, strict())).toBe("");
+  });
+
+  test("may replace the one that the document named", async () => {
+    const lab = await withOpenPeer();
+    await lab.put([peer({ importPolicy: "edge" })]);
+    expect(await refusals(lab, strict())).toBe("");
   });
 });

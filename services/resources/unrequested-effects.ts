@@ -1,0 +1,22 @@
+/** The warnings of mappings that refuse a user's put, until its document asks for the effect. */
+import type { Diagnostic } from "../../model/diagnostic.ts";
+import type { DeviceChange } from "../ownership/apply-changes.ts";
+import { resourceError } from "./resource-yields.ts";
+
+export type EffectDiagnosticCode = "unrequested-effect";
+
+export const UNREQUESTED_EFFECT: EffectDiagnosticCode = "unrequested-effect";
+
+export function unrequestedEffects(
+  changes: readonly DeviceChange[],
+  guarded: ReadonlySet<string> = new Set(),
+): readonly Diagnostic[] {
+  return changes
+    .flatMap(({ service, edits }) => (guarded.has(service) ? edits : []))
+    .flatMap(({ resource, warnings }) =>
+      warnings.flatMap(({ remedy, ...note }): Diagnostic | [] => {
+        if (remedy === undefined) return [];
+        return { ...resourceError(resource, { ...note, reason: "InvalidArgument" }), code: UNREQUESTED_EFFECT, remedy };
+      }),
+    );
+}
