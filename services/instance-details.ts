@@ -15,7 +15,7 @@ export interface InstanceDetails {
   /** A port edit created it, and no put of a directory has had its file since. A prune keeps it. */
   readonly unfiled?: { readonly splitFrom?: string | undefined } | undefined;
   readonly resources?: readonly DeviceResources[];
-  /** Its resources must ask for a wait, and for a peer without policies. Releases before 0.31 allowed both. */
+  /** It gets the refusals of `guardedPut`, which releases before 0.31 did not have. */
   readonly isGuarded?: true;
   /** Its default removal leaves the nodes that existed before it. Services that releases before 0.31 created delete them. */
   readonly keepsExisting?: true;

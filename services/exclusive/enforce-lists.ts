@@ -1,4 +1,4 @@
-/** A put deletes the foreign entries of its exclusive lists, unless the same submission asks for them. */
+/** A put deletes the foreign entries of its exclusive lists, unless another service asks for them. */
 import { type Diagnostic, formatPlace } from "../../model/diagnostic.ts";
 import type { ExclusiveList } from "../../model/exclusive-list.ts";
 import { isWithin, subtreeRoots } from "../../model/path.ts";
@@ -8,21 +8,20 @@ import { deleteNodes } from "../ownership/draft/delete-nodes.ts";
 import type { DeviceDraft } from "../ownership/draft/device-draft.ts";
 import type { Explanation } from "../ownership/explanation.ts";
 import { exclusiveListOf, foreignEntriesOf } from "./foreign-entries.ts";
+import { type EnforcedClaim, ownedEntryErrors } from "./unrequested-deletions.ts";
 
-interface Claim {
-  readonly by: Yield;
-  readonly link: ServiceLink;
-}
+type Claim = Omit<EnforcedClaim, "foreign">;
 
 /**
  * Needs a draft with all links of the submission, and all its yields on the device. `staying` has, by service, the
- * foreign entries that are overrides. Returns the conflicts.
+ * foreign entries that are overrides. Returns the conflicts, or else the refusals for the `guarded` services.
  */
 export function enforceLists(
   draft: DeviceDraft,
   yields: readonly Yield[],
   explain: Explanation[],
   staying: ReadonlyMap<string, ReadonlySet<string>>,
+  guarded: ReadonlySet<string> = new Set(),
 ): readonly Diagnostic[] {
   const claims = claimsOf(draft, yields).map((claim) => ({
     ...claim,
@@ -30,6 +29,10 @@ export function enforceLists(
   }));
   const conflicts = claims.flatMap(({ by, foreign }) => conflictsWith(draft, by, foreign, yields));
   if (conflicts.length > 0) return conflicts;
+  const refusals = claims
+    .filter(({ link }) => link.relation === "owns" && guarded.has(link.service))
+    .flatMap((claim) => ownedEntryErrors(draft, claim));
+  if (refusals.length > 0) return refusals;
   for (const { link, foreign } of claims) {
     if (link.relation !== "owns" || foreign.length === 0) continue;
     // Releasing an entry may just have kept it for another service.

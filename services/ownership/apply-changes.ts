@@ -157,6 +157,7 @@ export function applyChanges(
   changes: readonly DeviceChange[],
   services: DesiredState["services"],
   access?: DeviceAccess,
+  guarded?: ReadonlySet<string>,
 ): Applied {
   const explain: Explanation[] = [];
   const writers = new Map<string, string>();
@@ -214,7 +215,7 @@ export function applyChanges(
   const outliving = releaseWithObjects(draft, { changes, services, access, spared, links: released }, explain);
   const effective = changes.flatMap(effectiveYields);
   const staying = new Map(changes.map(({ service, held }) => [service, held.roots]));
-  const refused = [...keyProblems(draft, effective), ...enforceLists(draft, effective, explain, staying)];
+  const refused = [...keyProblems(draft, effective), ...enforceLists(draft, effective, explain, staying, guarded)];
   if (refused.length > 0) return { errors: refused, explanations: [], writers };
   const parts = changes.flatMap((change) =>
     leftoverParts(draft, change, services.get(change.service), explain).map((path) =>

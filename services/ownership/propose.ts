@@ -104,7 +104,7 @@ export function* proposeInSteps(
   if (refused.length > 0) return failure(refused);
   const applyOn = (id: DeviceId, draft: DeviceDraft): ReturnType<typeof applyChanges> => {
     try {
-      return applyChanges(draft, on(id), state.services, options.accessOf?.(id));
+      return applyChanges(draft, on(id), state.services, options.accessOf?.(id), options.guarded);
     } catch (error) {
       throw withSubject(error, { services: on(id).map(({ service }) => service), devices: [draft.base.name] });
     }

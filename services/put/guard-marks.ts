@@ -60,11 +60,10 @@ function withRemovalMark({ request, previous }: PutContext, next: PutInstance): 
   return keepsExisting ? { ...next, details: { ...next.details, keepsExisting } } : next;
 }
 
-/** The resources that an earlier release stored keep their behaviour until their documents change. */
+/** The services that an earlier release stored keep their behaviour until their documents change. */
 function withGuardMark({ request, previous }: PutContext, next: PutInstance): PutInstance {
-  if (next.details?.resources === undefined) return next;
   const stored = previous.get(next.name);
-  const isUnchanged = stored?.details?.resources !== undefined && documentsText(next) === documentsText(stored);
+  const isUnchanged = stored !== undefined && documentsText(next) === documentsText(stored);
   const isGuarded = stored?.details?.isGuarded ?? (request.submission.isGuarded === true && !isUnchanged);
   return isGuarded ? { ...next, details: { ...next.details, isGuarded } } : next;
 }

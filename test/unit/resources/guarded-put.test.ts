@@ -101,3 +101,29 @@ describe("a policy for a peer that has another", () => {
     expect(await refusals(lab, strict())).toBe("");
   });
 });
+
+describe("an exclusive list", () => {
+  const SERVERS = "/configuration/system/ntp/server";
+  const ntp = (name: string, hosts: readonly number[], more: object = {}) =>
+    resource("NTP", name, { servers: hosts.map((host) => ({ address: `192.0.2.${host}` })) }, more);
+  const template = (servers: readonly string[], ...rules: readonly object[]) => [
+    { kind: "definition", name: "time", version: "1", parameters: { type: "object" }, rules },
+    { kind: "service", name: "time", definition: "time", targets: ["r1"], parameters: { servers } },
+  ];
+  const loop = { path: `${SERVERS}[name='\${server}']`, for: "server in params.servers", exclusive: true };
+
+  async function withServer(): Promise<ResourceLab> {
+    const lab = await importedLab("junos", [["NTP", { servers: [{ address: "192.0.2.9" }] }]]);
+    return Object.assign(lab, { isGuarded: true });
+  }
+
+  test("does not delete the entry of another service", async () => {
+    const lab = await withServer();
+    await lab.put([ntp("other", [2])]);
+    const only = ntp("only", [1], { exclusive: true });
+    for (const documents of [[only], template(["192.0.2.1"], loop)])
+      expect(await refusals(lab, ...documents)).toMatch(/^unrequested-effect .*192\.0\.2\.2.* service other$/u);
+    expect(await refusals(lab, ntp("only", [1, 2], { exclusive: true }))).toBe("");
+    expect(await refusals(lab, only, ntp("other", [1]))).toBe("");
+  });
+});
