@@ -109,7 +109,7 @@ function* ruleClaims(
   const claims = (template: NodePlace, scope: Scope): Result<readonly Yield[]> => {
     const path = filledPath(compiled, listPath(template.path), scope, compilation);
     if (path.kind === "error") return path;
-    return claimYields({ ...template, path: path.value }, yieldContext(rule, compilation));
+    return claimYields({ ...template, path: path.value }, yieldContext(rule, compilation), rule);
   };
   let place: Result<NodePlace> | undefined;
   for (const scope of claimScopes(compiled, runner, budget)) {

@@ -30,6 +30,8 @@ export interface Yield {
   readonly isLinePath?: true;
   /** With `absent`, on a list or a subtree: the service's own entries or nodes may exist. */
   readonly exclusive?: Exclusion;
+  /** With `exclusive`: loops or expressions give the entries, so an empty list may be a mistake in their input. */
+  readonly isComputed?: true;
   /** The target of a key that no rule states. The service owns it only if it has to create it. */
   readonly implied?: true | undefined;
   /** The least value that its resource needs. See `withSharedMinimums`. */

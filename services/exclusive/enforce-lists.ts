@@ -8,7 +8,7 @@ import { deleteNodes } from "../ownership/draft/delete-nodes.ts";
 import type { DeviceDraft } from "../ownership/draft/device-draft.ts";
 import type { Explanation } from "../ownership/explanation.ts";
 import { exclusiveListOf, foreignEntriesOf } from "./foreign-entries.ts";
-import { type EnforcedClaim, ownedEntryErrors } from "./unrequested-deletions.ts";
+import { type EnforcedClaim, emptiedListErrors, ownedEntryErrors } from "./unrequested-deletions.ts";
 
 type Claim = Omit<EnforcedClaim, "foreign">;
 
@@ -31,7 +31,7 @@ export function enforceLists(
   if (conflicts.length > 0) return conflicts;
   const refusals = claims
     .filter(({ link }) => link.relation === "owns" && guarded.has(link.service))
-    .flatMap((claim) => ownedEntryErrors(draft, claim));
+    .flatMap((claim) => [...ownedEntryErrors(draft, claim), ...emptiedListErrors(draft, claim, yields)]);
   if (refusals.length > 0) return refusals;
   for (const { link, foreign } of claims) {
     if (link.relation !== "owns" || foreign.length === 0) continue;

@@ -1,4 +1,5 @@
 /** The lists that a rule with `exclusive: true` claims. */
+import type { PositionedValue } from "../../codec/yaml/read-yaml.ts";
 import { type Result, failure, ok } from "../../model/diagnostic.ts";
 import { type Schema, childSchemas } from "../../model/schema.ts";
 import type { CompileBudget } from "../compile/compile-budget.ts";
@@ -9,14 +10,16 @@ import { namesAt, outerScopes } from "../compile/outer-scopes.ts";
 import type { RoundRunner } from "../compile/rounds.ts";
 import { ruleProblem } from "../compile/rule-problem.ts";
 import type { Yield } from "../compile/yield.ts";
+import type { Rule } from "../documents/document-types.ts";
 
 /** `place` is a whole list or leaf-list, or a container, which stands for the lists below it outside list entries. */
-export function claimYields(place: NodePlace, context: YieldContext): Result<readonly Yield[]> {
+export function claimYields(place: NodePlace, context: YieldContext, rule: Rule): Result<readonly Yield[]> {
   const writable = absentYield(place, context);
   if (writable.kind === "error") return writable;
   const lists = listsAt(place, context.target.schema);
-  if (lists.length > 0)
-    return ok(lists.map((list) => ({ ...bareYield(list, context.base), absent: true, exclusive: {} })));
+  const isComputed = rule.for.length > 0 || (rule.value !== undefined && hasExpression(rule.value.data));
+  const claim = { absent: true, exclusive: {}, ...(isComputed && { isComputed }) } as const;
+  if (lists.length > 0) return ok(lists.map((list) => ({ ...bareYield(list, context.base), ...claim })));
   const message = `exclusive needs a list or leaf-list, but ${place.schema.schemaPath} is none and contains none`;
   return failure([
     ruleProblem(
@@ -26,6 +29,11 @@ export function claimYields(place: NodePlace, context: YieldContext): Result<rea
       "the path of a list or of its entry, with the rest as value",
     ),
   ]);
+}
+
+function hasExpression(data: PositionedValue): boolean {
+  if (data.kind === "scalar") return typeof data.value === "string" && data.value.includes("${");
+  return (data.kind === "map" ? data.entries.map(({ value }) => value) : data.items).some(hasExpression);
 }
 
 function listsAt(place: NodePlace, schema: Schema): readonly NodePlace[] {

@@ -1,7 +1,7 @@
 /** What the put of a user's documents refuses until they ask for it: a peer without policies, a wait, and harmful effects. */
 import { describe, expect, test } from "vitest";
 import { cliLab } from "../../support/resources/cli-lab.ts";
-import { importedLab } from "../../support/resources/imported.ts";
+import { emptyLab, importedLab } from "../../support/resources/imported.ts";
 import { type ResourceLab, resource } from "../../support/resources/lab.ts";
 
 const BGP = { asn: 65001, routerId: "10.0.0.1" };
@@ -125,5 +125,29 @@ describe("an exclusive list", () => {
       expect(await refusals(lab, ...documents)).toMatch(/^unrequested-effect .*192\.0\.2\.2.* service other$/u);
     expect(await refusals(lab, ntp("only", [1, 2], { exclusive: true }))).toBe("");
     expect(await refusals(lab, only, ntp("other", [1]))).toBe("");
+  });
+
+  test.each([loop, { path: SERVERS, value: '${params.servers.map(s, {"name": s})}', exclusive: true }])(
+    "is emptied by %j only if another rule states the empty list",
+    async (rule) => {
+      const lab = await withServer();
+      const emptied = /^unrequested-effect .*would empty .*ntp server$/u;
+      expect(await refusals(lab, ...template([], rule))).toMatch(emptied);
+      const allowing = lab.fork();
+      await lab.put(template(["192.0.2.1"], rule));
+      expect(await refusals(lab, ...template([], rule))).toMatch(emptied);
+
+      const empty = { path: SERVERS, value: [], exclusive: true };
+      allowing.isGuarded = true;
+      await allowing.put(template(["192.0.2.1"], rule, empty));
+      expect(allowing.text()).toContain("192.0.2.1");
+      await allowing.put(template([], rule, empty));
+      expect(allowing.text()).not.toContain("192.0.2.");
+    },
+  );
+
+  test("may stay empty", async () => {
+    const lab = Object.assign(await emptyLab("junos"), { isGuarded: true });
+    expect(await refusals(lab, ...template([], loop))).toBe("");
   });
 });
