@@ -166,6 +166,8 @@ export interface PeerSession {
   readonly possibleFamilies?: readonly RouteFilter<string>[];
   /** The protocols whose routes the export policies may advertise although BGP does not redistribute them. */
   readonly foreignProtocols?: readonly string[];
+  /** The export policies end in a term that accepts any route of the routing table. */
+  readonly exportsWholeTable?: () => boolean;
 }
 
 export function isExternalPeer({ spec, session }: { readonly spec: unknown; readonly session?: PeerSession }): boolean {

@@ -43,6 +43,12 @@ export function foreignProtocols(rules: readonly PolicyRule[], isExpected: (prot
   return [...new Set(accepted)].filter((protocol) => !isExpected(protocol));
 }
 
+/** The deciding rule accepts without a condition, and none before it rejects by protocol. */
+export function acceptsWholeTable(rules: readonly PolicyRule[]): boolean {
+  const deciding = rules.find((rule) => isFinal(rule) || (rule.action === "reject" && rule.protocols.length > 0));
+  return deciding?.action === "accept";
+}
+
 /**
  * An adopted peer may announce its own prefixes through its export policy, and a guard would withdraw them. So only
  * the first policy of an adopted peer gets one. A created peer that lacks one gets it with another policy, or in a repair.

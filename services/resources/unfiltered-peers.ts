@@ -1,8 +1,17 @@
-/** A new external peer needs an import and an export policy, unless its document says that all routes pass (RFC 8212). */
+/**
+ * A new external peer needs an import and an export policy (RFC 8212), and must not be sent the whole routing table,
+ * unless its document says that all routes pass.
+ */
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { grouped } from "../../model/grouped.ts";
 import type { Found } from "../../resources/family.ts";
-import { DIRECTIONS, PEER_KINDS, type RouteFilter, isExternalPeer } from "../../resources/kinds/bgp.ts";
+import {
+  DIRECTIONS,
+  OTHER_PROTOCOLS,
+  PEER_KINDS,
+  type RouteFilter,
+  isExternalPeer,
+} from "../../resources/kinds/bgp.ts";
 import type { ConfigView } from "../../resources/mapping/mapping.ts";
 import { isAddedPolicy } from "../../resources/mapping/policy-chain.ts";
 import { type Reading, readResources, subjectKey, subjectOf } from "../../resources/read-resources.ts";
@@ -49,7 +58,9 @@ export function unfilteredPeers(
   const { schema, base } = draft;
   const read = (desired: ConfigView): ReadonlyMap<string, readonly Session[]> =>
     sessionsOf(readResources("BGPPeer", first.family, { schema, desired, bridgeIds: first.bridgeIds }));
-  const unfiltered = [...read(draftView(draft))].filter(([, sessions]) => openFilters(sessions).length > 0);
+  const unfiltered = [...read(draftView(draft))].filter(
+    ([, sessions]) => openFilters(sessions).length > 0 || sessions.some(mayLeak),
+  );
   if (unfiltered.length === 0) return [];
   const before = read(new SubmissionView(schema, base));
   const others = edits.filter((each) => !isPeerEdit(each));
@@ -62,8 +73,29 @@ export function unfilteredPeers(
     const subject = sessions[0]?.subject;
     const cause = own[0] ?? others.find(({ resource }) => resource.summary.vrf === subject?.vrf) ?? others[0];
     if (!isNew || subject === undefined || cause === undefined) return [];
-    return refusalOf(cause, { subject, open: openFilters(sessions), allRoutes: stated.has(key) });
+    const allRoutes = stated.has(key);
+    const leaks = !allRoutes && sessions.some((each) => mayLeak(each) && each.session?.exportsWholeTable?.() === true);
+    return [
+      ...refusalOf(cause, { subject, open: openFilters(sessions), allRoutes }),
+      ...(leaks ? [leakRefusal(cause, subject)] : []),
+    ];
   });
+}
+
+/** Only a peer without an export guard has foreign protocols. */
+function mayLeak(peer: Session): boolean {
+  const hasUnicast = (peer.filters ?? []).length > 0;
+  return hasUnicast && isExternalPeer(peer) && peer.session?.foreignProtocols?.includes(OTHER_PROTOCOLS) === true;
+}
+
+function leakRefusal({ resource }: ResourceEdit, { name }: StatusSubject): Diagnostic {
+  const message = `the export policy of the new external peer ${name} accepts the whole routing table, including ${OTHER_PROTOCOLS} routes`;
+  const remedy = "limit the policy, for example to protocol: bgp, or add allRoutes: true to the peer's document";
+  return {
+    ...resourceError(resource, { reason: "InvalidArgument", field: "", message }),
+    code: UNFILTERED_PEER,
+    remedy,
+  };
 }
 
 function peersWithAllRoutes(

@@ -6,7 +6,7 @@ import { importedLab } from "../support/resources/imported.ts";
 import { type ResourceLab, resource } from "../support/resources/lab.ts";
 
 const BGP = { asn: 65001, routerId: "10.0.0.1" };
-const POLICY = { name: "edge", statements: [{ name: 10, action: "accept" }] };
+const POLICY = { name: "edge", statements: [{ name: 10, match: { protocol: "bgp" }, action: "accept" }] };
 const BOTH = { importPolicy: "edge", exportPolicy: "edge" };
 const peer = (spec: object = {}, more: object = {}) =>
   resource("BGPPeer", "peer", { address: "192.0.2.1", peerAs: 64511, ...spec }, more);
@@ -89,6 +89,23 @@ for (const [family, where] of [
       await lab.put([group(BGP.asn), dynamic("in")]);
       expect(await refusals(lab, dynamic("up"))).toContain("unfiltered-peer");
       expect(await refusals(lab, group(64512))).toContain("unfiltered-peer");
+    });
+  });
+
+for (const family of ["junos", "srlinux"] as const)
+  describePeer(`${family}: a new member of an external group`, missingSet(ciSet(family)), () => {
+    test.each([
+      [undefined, /^unfiltered-peer .*accepts the whole routing table/u],
+      [{ prefixList: "own" }, /^$/u],
+    ])("whose export policy matches %j gets %s, unless all routes are to pass", async (match, expected) => {
+      const lab = await guardedLab(
+        family,
+        ["PrefixList", { name: "own", entries: [{ prefix: "198.51.100.0/24" }] }],
+        ["RoutingPolicy", { name: "out", statements: [{ name: 10, match, action: "accept" }] }],
+        ["BGPGroup", { name: "up", peerAs: 64511, importPolicy: "edge", exportPolicy: "out" }],
+      );
+      expect(await refusals(lab, peer({ group: "up" }))).toMatch(expected);
+      expect(await refusals(lab, peer({ group: "up" }, { allRoutes: true }))).toBe("");
     });
   });
 

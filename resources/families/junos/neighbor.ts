@@ -11,7 +11,8 @@ import { wantedNeighbors } from "../../mapping/neighbors.ts";
 import { guardName } from "../../mapping/export-guard.ts";
 import { inexpressible } from "../../mapping/unread-fields.ts";
 import { peerSubject } from "../../status.ts";
-import { foreignIn, userPolicies } from "./export-policies.ts";
+import { acceptsWholeTable } from "../../mapping/export-guard.ts";
+import { foreignIn, rulesOf, userPolicies } from "./export-policies.ts";
 import { SESSION_STATEMENTS, inheritedSession, withoutFields } from "./inherited-fields.ts";
 import { AS_NUMBER, instanceLeaf, unreadInstances } from "./kinds/bgp.ts";
 import { instancesOf } from "./network.ts";
@@ -220,6 +221,7 @@ function readPeer({ root, vrf, asn, foreign }: Process, levels: Levels, peerAs?:
         [imported, exported].map((each) => inOtherFamily(levels, family, each)),
       ),
       foreignProtocols: getOrCreate(foreign, JSON.stringify(chain), () => foreignIn(root, vrf, chain)),
+      exportsWholeTable: () => acceptsWholeTable(rulesOf(root, chain)),
     },
   };
 }

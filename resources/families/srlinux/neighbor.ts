@@ -8,10 +8,10 @@ import { common } from "../../mapping/common-value.ts";
 import { type ConfigNode, EXISTING_SECRET } from "../../mapping/config-node.ts";
 import { type AsRange, dynamicSessions, linkLocalPeer } from "../../mapping/dynamic-sessions.ts";
 import { wantedNeighbors } from "../../mapping/neighbors.ts";
-import { guardName } from "../../mapping/export-guard.ts";
+import { acceptsWholeTable, guardName } from "../../mapping/export-guard.ts";
 import { plainFields, secretLeaf, textLeaf } from "../../mapping/plain-fields.ts";
 import { inexpressible } from "../../mapping/unread-fields.ts";
-import { foreignIn, isOpen } from "./export-policies.ts";
+import { foreignIn, isOpen, rulesOf } from "./export-policies.ts";
 import { INSTANCE, vrfOf } from "./network.ts";
 import { isEnabled } from "./values.ts";
 import { isAddedGroup } from "../../kinds/bgp-group.ts";
@@ -118,6 +118,8 @@ function readPeer(
     localAs: localAsOf(levels),
     otherFamilies: otherFamilies(levels).flatMap((family) => filtersOf(neighbor, peerAs, family)),
     foreignProtocols: [...new Set(unguarded.flatMap((family) => foreignOf(policiesOf(neighbor, family, "export"))))],
+    exportsWholeTable: () =>
+      unguarded.some((family) => acceptsWholeTable(rulesOf(neighbor.root, policiesOf(neighbor, family, "export")))),
   };
   const inheritsPassword = spec.password === undefined && levels.some((each) => each.exists(PASSWORD));
   const hasKeyChain = levels.some((each) => each.exists("authentication/keychain"));
