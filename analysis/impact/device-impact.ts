@@ -2,7 +2,9 @@
 import { isAtOrBelow, isWithin, parentPathText } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
 import { displayValue } from "../../model/value.ts";
-import type { DesiredDevice, DesiredState, ServiceLink } from "../../services/desired-state.ts";
+import { isLogical } from "../../resources/objects/logical-objects.ts";
+import { type DesiredDevice, type DesiredState, type ServiceLink, isExisting } from "../../services/desired-state.ts";
+import { keepsExisting } from "../../services/instance-details.ts";
 import { Referrers } from "../../services/ownership/checks/referrers.ts";
 import { requiresDefault } from "../../services/ownership/draft/default-in-effect.ts";
 import { DeviceDraft } from "../../services/ownership/draft/device-draft.ts";
@@ -88,17 +90,20 @@ export class DeviceImpact {
   }
 
   /**
-   * The result of `service remove` under `onRemove: delete-object`; undefined for any other service. It deletes an object
-   * only if nothing needs it, so `release` still tells what depends on the service.
+   * The result of `service remove` if it deletes an object only when nothing needs it; otherwise undefined.
+   * So `release` still tells what depends on the service.
    */
   objectRemoval(service: string): Pick<Released, "deleted" | "kept"> | undefined {
-    const resources = resourceHistory(this.#base.base.device, this.#services.get(service), undefined);
-    if (!resources.deletesObjects) return undefined;
+    const stored = this.#services.get(service);
+    const resources = resourceHistory(this.#base.base.device, stored, undefined);
+    const isDefault = keepsExisting(stored?.details);
+    if (!resources.deletesObjects && !(isDefault && resources.before.some(isLogical))) return undefined;
     const draft = this.#base.fork();
     const links = draft.linksOf(service);
     for (const link of links) draft.removeLink(link);
-    const changes = [{ service, before: links, removal: undefined, resources }];
-    const removal = { changes, links, services: this.#services, access: this.#access, spared: new Set<string>() };
+    const changes = [{ service, before: links, removal: undefined, keepsExisting: isDefault, resources }];
+    const ended = links.filter((link) => !isDefault || !isExisting(link));
+    const removal = { changes, links: ended, services: this.#services, access: this.#access, spared: new Set<string>() };
     const explanations: Explanation[] = [];
     releaseWithObjects(draft, removal, explanations);
     return {

@@ -1,7 +1,7 @@
 /** The default removal deletes what the service created, and leaves what existed before it. */
 import { describe, expect, test } from "vitest";
 import { cliLab } from "../support/resources/cli-lab.ts";
-import { adopt, changedPaths, importedLab } from "../support/resources/imported.ts";
+import { adopt, changedPaths, emptyLab, importedLab } from "../support/resources/imported.ts";
 import { type ResourceLab, resource } from "../support/resources/lab.ts";
 
 const PEER = { address: "10.7.0.1", peerAs: 65001 };
@@ -158,4 +158,38 @@ test("an object that services created is deleted with the last of them", async (
   lab.remove("first");
   lab.remove("second");
   expect(changedPaths(start, lab)).toEqual([]);
+});
+
+describe.each(["junos", "openconfig", "iosxe"] as const)("%s: a VLAN that its service created", (family) => {
+  const [first, second] = family === "junos" ? ["xe-0/0/1", "xe-0/0/2"] : ["GigabitEthernet1", "GigabitEthernet2"];
+  const port = (name: string | undefined, vlan: number) => ({ name, switchport: { mode: "access", vlan } });
+  const site = (vlan: number) => [
+    {
+      kind: "definition",
+      name: "site",
+      version: "1",
+      resources: [
+        { kind: "VLAN", spec: { id: vlan, name: `v${vlan}` } },
+        { kind: "Interface", spec: port(first, vlan) },
+      ],
+    },
+    { kind: "service", name: "site", definition: "site", targets: ["r1"] },
+  ];
+  const vlans = (lab: ResourceLab): number[] => [...lab.read("VLAN").found.values()].map(({ spec }) => spec.id).sort();
+
+  test("is deleted with its last port, and stays while another port uses it", async () => {
+    const lab = guarded(await emptyLab(family));
+    await lab.put(site(40));
+    const alone = guarded(lab);
+    await alone.put(site(41));
+    expect(vlans(alone)).toEqual([41]);
+
+    await lab.put([resource("Interface", "other", port(second, 40), { onRemove: "keep" })]);
+    lab.remove("other");
+    const removed = guarded(lab);
+    await lab.put(site(41));
+    removed.remove("site");
+    expect([vlans(lab), vlans(removed)]).toEqual([[40, 41], [40]]);
+    expect(removed.warnings).toContainEqual(expect.stringMatching(/^VLAN 40 stays with its settings, because/u));
+  });
 });

@@ -1,5 +1,6 @@
 /**
  * `onRemove: delete-object`: an object that loses its last document is deleted whole, or else stays whole.
+ * The default removal deletes only what the service created, but also leaves such an object while something refers to it.
  *
  * All such objects are first deleted in a trial. Those that other configuration needs stay, and so do the links of their
  * services, which may make further objects stay. For example, VRF acme and its unit irb.50 lose their documents, and a static
@@ -35,8 +36,15 @@ export interface Deletion {
 
 export interface Candidate extends WholeObject {
   readonly service: string;
+  /** `onRemove: delete-object`. */
+  readonly isWhole: boolean;
   /** The ended links of its service that the object would need if it stayed. */
   readonly links: readonly ServiceLink[];
+}
+
+export function isDeletable(object: LeavingObject): boolean {
+  const { change, origin } = object;
+  return isLogical(object) && (change.resources.deletesObjects || (change.keepsExisting && origin === "created"));
 }
 
 /** Releases the links, and deletes the objects. Gives those that stay, each with the reason. */
@@ -51,15 +59,15 @@ export function deleteObjects(
   const candidates = candidatesOf(draft, config, deletion);
   const setting = { family, bridgeIds, access, before, leaving: new Set(deletion.leaving.map(objectKey)) };
   const owned = new Set(links.flatMap(({ relation, path }) => (relation === "owns" ? path : [])));
-  const staying = protectedObjects(candidates, managementPaths(config, access), deletion.spared);
+  const staying = protectedObjects(wholeOnes(candidates), managementPaths(config, access), deletion.spared);
   for (;;) {
     const held = [...staying.keys()].flatMap((each) => each.links);
     for (const link of held) draft.putLink(link);
     const going = candidates.filter((each) => !staying.has(each));
-    const released = linksToRelease(draft, links, held, going);
+    const released = linksToRelease(draft, links, held, wholeOnes(going));
     const trial = going.length === 0 ? undefined : new DeletionTrial(draft, released, owned, setting);
     for (const object of going) {
-      const need = trial?.needOf(object);
+      const need = object.isWhole ? trial?.needOf(object) : trial?.referrerOf(object);
       if (need !== undefined) staying.set(object, need);
     }
     if (going.some((each) => staying.has(each))) continue;
@@ -71,22 +79,27 @@ export function deleteObjects(
   }
 }
 
+function wholeOnes(candidates: readonly Candidate[]): readonly Candidate[] {
+  return candidates.filter(({ isWhole }) => isWhole);
+}
+
 function candidatesOf(draft: DeviceDraft, config: ConfigChange, { leaving, links }: Deletion): readonly Candidate[] {
   const subtreesOf = subtreeFinder(config.trees.before, config.side("before"));
   const ended = new Set(links.map(linkText));
-  return leaving.flatMap(({ change, ...object }): Candidate | [] => {
+  return leaving.filter(isDeletable).flatMap(({ change, ...object }): Candidate | [] => {
     const { service, resources } = change;
-    if (!resources.deletesObjects || !isLogical(object)) return [];
+    const isWhole = resources.deletesObjects;
+    if (!isLogical(object)) return [];
     const subtrees = new Set(subtreesOf(object));
     // After an edit, the nodes may be those of the next object, as when a Junos VLAN gets another ID.
     const isReused = draft
       .linksOf(service)
       .some(({ relation, path }) => relation === "owns" && isWithin(path, subtrees));
     if (subtrees.size === 0 || isReused) return [];
-    const others = new Set(resources.before.filter(isLogical).flatMap(subtreesOf));
-    const isNeeded = (path: string): boolean => isWithin(path, subtrees) || !isWithin(path, others);
+    const others = new Set(isWhole ? resources.before.filter(isLogical).flatMap(subtreesOf) : []);
+    const isNeeded = (path: string): boolean => isWithin(path, subtrees) || (isWhole && !isWithin(path, others));
     const needed = change.before.filter((link) => ended.has(linkText(link)) && isNeeded(link.path));
-    return { ...object, service, subtrees, links: needed };
+    return { ...object, service, isWhole, subtrees, links: needed };
   });
 }
 

@@ -75,7 +75,7 @@ export class DeletionTrial {
     const need =
       this.#keeper(object) ??
       this.#content(object) ??
-      this.#referrer(object) ??
+      this.referrerOf(object) ??
       this.#member(object) ??
       this.#subinterface(object) ??
       this.#subnetUser(object);
@@ -104,7 +104,8 @@ export class DeletionTrial {
     return inner && `it holds ${inner.label}`;
   }
 
-  #referrer({ subtrees }: WholeObject): string | undefined {
+  /** The need that a plan would report as a broken reference. */
+  referrerOf({ subtrees }: WholeObject): string | undefined {
     const reference = this.#broken.find(({ to }) => isWithin(formatInstancePath(to), subtrees));
     return reference && `${reference.user ?? reference.line ?? wordsOf(reference.from)} refers to it`;
   }

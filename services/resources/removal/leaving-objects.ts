@@ -26,6 +26,8 @@ export interface ServiceChange {
   readonly before: readonly ServiceLink[];
   /** Set if its nodes are kept or restored. */
   readonly removal: string | undefined;
+  /** It has the default removal of a new service. */
+  readonly keepsExisting: boolean;
   readonly resources: ResourceHistory;
 }
 

@@ -14,7 +14,7 @@ import type { Explanation } from "../../ownership/explanation.ts";
 import { draftView } from "../draft-view.ts";
 import { objectKey } from "../predecessors.ts";
 import { idsOf, storedBridges } from "../stated-bridges.ts";
-import { type Candidate, deleteObjects } from "./delete-objects.ts";
+import { type Candidate, deleteObjects, isDeletable } from "./delete-objects.ts";
 import { type LeavingObject, type ServiceChange, leavingObjects } from "./leaving-objects.ts";
 import type { DeviceAccess } from "./management-access.ts";
 import { unownedSettings } from "./port-remainder.ts";
@@ -44,7 +44,7 @@ export function releaseWithObjects(
   const asked = leaving.filter(({ change }) => change.resources.deletesObjects);
   const bridgeIds = idsOf(storedBridges(services, draft.base.device));
   let staying: ReadonlyMap<Candidate, string> = new Map();
-  if (family === undefined || !asked.some(isLogical)) release(draft, links, explain);
+  if (family === undefined || !leaving.some(isDeletable)) release(draft, links, explain);
   else staying = deleteObjects(draft, { family, bridgeIds, access, leaving, links, spared }, explain);
   const retired = ports.filter(({ change }) => change.resources.deletesObjects);
   if (family !== undefined && retired.length > 0) deleteUnits(draft, retired, { family, spared }, explain);
