@@ -103,7 +103,13 @@ export class DeviceImpact {
     for (const link of links) draft.removeLink(link);
     const changes = [{ service, before: links, removal: undefined, keepsExisting: isDefault, resources }];
     const ended = links.filter((link) => !isDefault || !isExisting(link));
-    const removal = { changes, links: ended, services: this.#services, access: this.#access, spared: new Set<string>() };
+    const removal = {
+      changes,
+      links: ended,
+      services: this.#services,
+      access: this.#access,
+      spared: new Set<string>(),
+    };
     const explanations: Explanation[] = [];
     releaseWithObjects(draft, removal, explanations);
     return {

@@ -6,6 +6,7 @@ import { definitionsAfter, withAssumptions } from "../../../services/ownership/b
 import type { KnownPool } from "../../../services/pools/allocator.ts";
 import { POOL_PREFIX } from "../../../services/pools/extent.ts";
 import { type Holder, type Holding, holdingsOf, valueId } from "../../../services/pools/holdings.ts";
+import { keptValueErrors } from "../../../services/pools/kept-values.ts";
 import type { PoolBasis, UnusedValues } from "../../../services/pools/pool-types.ts";
 import { checkPoolBasis, poolBasisOf, poolDefinitions, poolConflict } from "../../../services/pools/pool-basis.ts";
 import { heldTwiceErrors, missingPoolErrors, overlapErrors, shrinkErrors } from "../../../services/pools/pool-rules.ts";
@@ -18,7 +19,7 @@ import type { CacheContext } from "../../base/caches.ts";
 import { inTurns } from "../../../runtime/in-turns.ts";
 import type { Reason } from "../../../plan/review/reason.ts";
 
-/** Throws Refused if a value would be held twice, outside its pool or despite a reservation, or if pools would overlap. */
+/** Throws Refused if a value would be held twice, freed while in use, outside its pool or despite a reservation, or if pools would overlap. */
 export async function withPoolBasis(context: CacheContext, compiled: CompiledSubmission): Promise<CompiledSubmission> {
   const { store } = context;
   const { proposal, state } = compiled;
@@ -33,7 +34,10 @@ export async function withPoolBasis(context: CacheContext, compiled: CompiledSub
   const basis = poolBasisOf(all, body);
   if (basis === undefined) return compiled;
   const pools = await storedPools(store, definitions.values());
-  const errors = await poolErrors(basis, pools, [...all.services.values(), ...body.services]);
+  const errors = [
+    ...(await poolErrors(basis, pools, [...all.services.values(), ...body.services])),
+    ...keptValueErrors(basis, pools, all.services, proposal.explanations),
+  ];
   const refused = errors.length > 0 ? errors : (await reservationErrors(store, basis)).map(({ error }) => error);
   if (refused.length > 0) throw refusal(refused);
   const unused = await unusedValues(context, state.revision, pools, takenIn(basis));

@@ -347,6 +347,17 @@ test("case 301: a reserved value makes an open plan stale, and refuses a rollbac
   expect(await staleness()).toEqual([]);
 });
 
+test("a service is released only once its pool sees the value that stays on the device", async () => {
+  const release = () => lab.submit({ kind: "remove", service: "a", keep: true });
+  const text = documents(pool(10, 19), portDefinition(), customer("a", ["r1"]));
+  await lab.record({ files: [{ name: "s.yaml", text }], isGuarded: true });
+  expect(await errors(release())).toEqual([expect.stringContaining("service a would leave 10 on its devices")]);
+  await put({ ...pool(10, 19), inUse: [NUMBER_PATH] });
+  await lab.commit(await release());
+  await put(customer("b", ["r2"]));
+  expect(await held()).toEqual({ b: "11" });
+});
+
 test("a rollback restores values, but not one that another service keeps", async () => {
   await put(pool(10, 19), portDefinition(), customer("a", ["r1"]));
   const to = await lab.store.currentRevision();
