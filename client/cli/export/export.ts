@@ -44,7 +44,7 @@ export function addExport(program: Command, cli: CliRun): void {
       option("--devices <selector>", "only these devices (default: all)"),
       repeated(
         "--accept-guessed-secrets <selector>",
-        "also export these devices, whose profile may miss a secret (audited; a Git repository remembers it)",
+        "export these devices too, and let agents read them, although their profile may miss a secret (audited; a Git repository remembers it)",
       ),
     ],
     run: async ({ session, args, options }) => {
