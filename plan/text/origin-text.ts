@@ -71,10 +71,18 @@ export function pullCommand(origin: string): string {
   return `tenure pull ${directoryWord(origin)}`;
 }
 
+interface PutNeeds {
+  readonly hasDeletion: boolean;
+  readonly needsCommit: boolean;
+}
+
 /** The next step for files that a pull has edited. */
-export function putAdvice(origin: string, hasDeletion: boolean, directory = directoryWord(origin)): string {
-  const options = [origin.startsWith("/") ? [] : `--origin ${pathWord(origin)}`, hasDeletion ? "--prune" : []].flat();
-  return `Open a pull request, or run: ${["tenure service put", directory, ...options].join(" ")}`;
+export function putAdvice(origin: string, needs: PutNeeds, directory = directoryWord(origin)): string {
+  const words = ["tenure service put", directory];
+  if (!origin.startsWith("/")) words.push(`--origin ${pathWord(origin)}`);
+  if (needs.hasDeletion) words.push("--prune");
+  if (needs.needsCommit) words.push("--commit HEAD");
+  return `Open a pull request, or ${needs.needsCommit ? "commit the files and " : ""}run: ${words.join(" ")}`;
 }
 
 /** An origin is an absolute path, or REPOSITORY/DIRECTORY. For the latter, the path is from the root of a checkout. */

@@ -66,7 +66,7 @@ function summary(report: PullReport): string {
   return isWritten ? `Changed ${count}. ${nextStep(report)}` : `A pull would change ${count}.`;
 }
 
-export function nextStep({ directory, origin, files }: PullReport): string {
+export function nextStep({ directory, origin, files, needsCommit = false }: PullReport): string {
   const hasDeletion = files.some(({ documents }) => documents.some(({ change }) => change === "deleted"));
-  return putAdvice(origin, hasDeletion, directory);
+  return putAdvice(origin, { hasDeletion, needsCommit }, directory);
 }

@@ -32,8 +32,9 @@ export function originText(status: OriginStatus): string {
   return linesText([`origin ${origin}: ${originStateText(status)}`, ...details.map((line) => `  ${line}`)]);
 }
 
-function pullLines({ origin, notPulled, pulled }: OriginStatus): readonly string[] {
-  if (pulled !== undefined) return [`pulled, but not put. ${putAdvice(origin, pulled.hasDeletion)}`];
+function pullLines({ origin, applied, notPulled, pulled }: OriginStatus): readonly string[] {
+  const needsCommit = applied !== undefined;
+  if (pulled !== undefined) return [`pulled, but not put. ${putAdvice(origin, { ...pulled, needsCommit })}`];
   return notPulled === undefined ? [] : [`not pulled from ${deviceRanges(notPulled.devices)} (${pullCommand(origin)})`];
 }
 

@@ -42,7 +42,9 @@ export function OriginDetails({ status }: { readonly status: OriginStatus }): Re
             </>
           ),
           "Last put": applied === undefined && lastPut !== undefined ? <RevisionLink revision={lastPut} /> : undefined,
-          "Pulled, but not put": status.pulled && <Text>{putAdvice(origin, status.pulled.hasDeletion)}</Text>,
+          "Pulled, but not put": status.pulled && (
+            <Text>{putAdvice(origin, { ...status.pulled, needsCommit: applied !== undefined })}</Text>
+          ),
           "Not pulled":
             notPulled === undefined || status.pulled !== undefined ? undefined : (
               <>

@@ -53,6 +53,7 @@ const pulledFiles = z
   .object({
     revision: z.int(),
     origin: z.string(),
+    needsCommit: z.boolean().optional().describe("A commit was applied to the origin, so a put must name one too."),
     devices: strings.describe("Those whose desired configuration was compared."),
     files: z.array(pulledFile).describe("Only those that change."),
     notPulled: z.array(pullNote).describe("The differences that the files still have."),

@@ -1,5 +1,6 @@
 /** `tenure pull` and `tenure load --into`: gives the pull its sources. Makes no plan and no revision. */
 import type { PullRequest, PulledFiles } from "../../../contract/api/pulls/routes.ts";
+import { appliedTo } from "../../base/stored/origins.ts";
 import { type Result, ok } from "../../../model/diagnostic.ts";
 import { sortNaturally } from "../../../model/natural-order.ts";
 import { breathe } from "../../../runtime/in-turns.ts";
@@ -100,6 +101,7 @@ async function pullAt(
   return {
     revision,
     origin,
+    ...(appliedTo(store, [origin]).length > 0 && { needsCommit: true }),
     devices: sortNaturally(devices.map(nameOf), String),
     files: pulled.files,
     notPulled: [...pulled.notes, ...(contradicted.kind === "ok" ? contradicted.value : []), ...heldNotes],

@@ -222,7 +222,7 @@ async function ownChangeAdvice(store: GraphStore, held: PlanView, sender: Sender
   const own = await plannedPut(store, sender.view?.plan);
   const put = await plannedPut(store, held.plan);
   if (own !== undefined && own.directories === undefined && !own.isRefresh) {
-    const command = `tenure service put COPY${put?.commit === undefined ? "" : " --allow-diverged"}`;
+    const command = `tenure service put COPY${(own.commit ?? put?.commit) === undefined ? "" : " --allow-diverged"}`;
     return `. To send only your change, copy the file, undo the scheduled change in the copy, and run: ${command}`;
   }
   if (put?.directories === undefined) return "";
