@@ -10,13 +10,13 @@ type Field = PlainJson | undefined;
 
 /** Maps are edited field by field, and lists as a whole. The values of `hidden` parameters are redacted. */
 export function documentEdits(from: InstanceDocument, to: InstanceDocument, hidden: readonly string[]): FileEdit[] {
-  const wanted = fieldsOf(to);
+  const wanted = documentFields(to);
   const data = to.ownDefinition === undefined ? "parameters" : "spec";
   const shown = { ...wanted, [data]: redactParameters(wanted[data] ?? {}, new Set(hidden)) };
-  return editsAt([], fieldsOf(from), wanted, shown);
+  return editsAt([], documentFields(from), wanted, shown);
 }
 
-function fieldsOf(instance: InstanceDocument): PlainJsonObject {
+export function documentFields(instance: InstanceDocument): PlainJsonObject {
   const { ownDefinition, definition, pinned, description, team, onRemove, parametersJson } = instance;
   const fields = ownDefinition?.json ?? {
     kind: "service",

@@ -12,6 +12,8 @@ export interface EffectivePut {
   readonly instances: readonly Instance[];
   /** The services whose newer put or removal stands. */
   readonly newer: readonly string[];
+  /** An edited file replaces a newer put without a repair. The put is refused if the file lacks a field of that put. */
+  readonly replacesNewer?: boolean;
 }
 
 export class AppliedFiles {
@@ -42,6 +44,7 @@ export class AppliedFiles {
     const own = committed ?? this.#ofPut.get(directory) ?? [];
     const instances: Instance[] = [];
     const newer: string[] = [];
+    let replacesNewer = false;
     for (const file of ownInstances(put)) {
       const { name, renamedFrom } = file;
       const stored = (services[name] ?? services[renamedFrom ?? ""])?.instance;
@@ -51,12 +54,14 @@ export class AppliedFiles {
       const isRepaired = (repair === true || (repair !== false && repair.includes(name))) && !paused.has(name);
       const isReverted = isSameDocument(undone.get(name)?.instance, file);
       if (isRepaired || isReverted || !isSameDocument(last, file) || isSameDocument(stored, file)) {
+        const isNewer = stored !== undefined && !isSameDocument(last, stored) && !isSameDocument(stored, file);
+        replacesNewer ||= isNewer && !isRepaired;
         instances.push(file);
         continue;
       }
       newer.push(name);
       if (stored !== undefined) instances.push({ ...stored, name, renamedFrom });
     }
-    return { instances, newer };
+    return { instances, newer, replacesNewer };
   }
 }

@@ -218,6 +218,7 @@ export class Network implements Inputs {
     return {
       ...put(desired, { ...ask, instances }, this),
       newer: effective.newer.filter((name) => !this.#lostIt.includes(name)),
+      ...(effective.replacesNewer && { doubt: "an edited file may undo a newer put" }),
       ...(isGained && { doubt: "a file names a decommissioned device" }),
     };
   }

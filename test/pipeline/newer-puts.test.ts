@@ -83,6 +83,33 @@ test("a repair or a changed file replaces it with a warning", async () => {
   expect(mtu()).toBe("4000");
 });
 
+test("a file that changes another field is refused until it has the newer put, or asks for a repair", async () => {
+  const { lab, definition, service, mtu } = await directory("lost");
+  const edit = async (document: object) => site.apply(await site.put(JSON.stringify(document)));
+  const rules = [...definition().rules, { path: "/system/contact", value: "${params.contact}" }];
+  const port = (value: number, contact: string) => service(value, { parameters: { mtu: value, contact } });
+  await lab.write("definition.yaml", {
+    ...definition(),
+    rules,
+    parameters: { type: "object", additionalProperties: true },
+  });
+  await lab.write("port.yaml", port(2000, "a"));
+  await lab.put();
+  await edit(port(3000, "a"));
+  await lab.write("port.yaml", port(2000, "b"));
+  expect(await lab.refusedPut()).toMatch(
+    /revision \d+ by \S+, and its file would undo that.*tenure pull.*--repair\slost/su,
+  );
+  await lab.put("--repair", "lost");
+  expect(mtu()).toBe("2000");
+
+  await edit(port(3000, "b"));
+  await lab.write("port.yaml", port(2000, "c"));
+  await lab.tenure(0, "pull", lab.path);
+  await lab.put();
+  expect(mtu()).toBe("3000");
+});
+
 test("a request for the directory keeps it, unless it asks for a repair", async () => {
   const { lab, service, putAlone, mtu } = await directory("c");
   await putAlone(service(3000));

@@ -4,6 +4,7 @@ import { guardedPut } from "../../../services/put/guarded-put.ts";
 import type { ProposedPut } from "../../../services/put/put.ts";
 import { type CompileContext, type CompiledSubmission, orRefuse } from "../../inventory/compile-context.ts";
 import { storeOwnDocuments } from "../../intent/changes/put-definitions.ts";
+import { refuseLostEdits } from "./newer-puts/lost-edits.ts";
 import { type PutDocuments, readDocuments } from "./put-documents.ts";
 import { putNotes } from "./put-notes.ts";
 import { type PutTerms, presentState } from "./put-state.ts";
@@ -22,6 +23,7 @@ export async function compilePut(
   const proposed = submission.isUnfiled
     ? await unfiledPut(request, present)
     : orRefuse(await guardedPut(request, present));
+  refuseLostEdits(documents.newer.lost, proposed.proposal.explanations);
   return finishPut(documents, proposed);
 }
 

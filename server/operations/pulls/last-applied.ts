@@ -11,7 +11,7 @@ import { documentsOf } from "../../../services/instance-details.ts";
 import { type NewerDocument, type PullSources, documentId } from "../../../services/pull/pull-sources.ts";
 import { canonicalText } from "../../../graph/documents/typed-documents.ts";
 import { unlessPruned } from "../../base/stored/stored-plan.ts";
-import { documentDecision } from "../../delivery/changes/newer-puts/document-history.ts";
+import { filedVersion } from "../../delivery/changes/newer-puts/document-history.ts";
 import { type LastFiles, lastFiles } from "../../delivery/changes/newer-puts/last-files.ts";
 import { filedService, hasFiledDocument, isSameFile } from "../../delivery/commits/filed-service.ts";
 import { definitionDigest } from "../../intent/changes/put-definitions.ts";
@@ -90,7 +90,7 @@ class Comparison {
     if (service === undefined) return void this.newer.push({ ...document, hidden: [] });
     const { store } = this.#context;
     const { present } = this.#directory;
-    const base = filed && (await unlessPruned(this.#versionOf(service, filed)));
+    const base = filed && (await unlessPruned(filedVersion(store, service, filed, this.#names)));
     this.newer.push({
       ...document,
       base: base && (await unlessPruned(storedText(store, base, present))),
@@ -98,13 +98,6 @@ class Comparison {
       splitFrom: service.details?.unfiled?.splitFrom,
       hidden: await (await hiddenParameters(this.#context))(documentsOf(service), service.targets),
     });
-  }
-
-  /** The version of the service that had the filed document. */
-  async #versionOf(service: ServiceState, filed: FiledService): Promise<ServiceState | undefined> {
-    const { before } = await documentDecision(this.#context.store, service);
-    if (typeof before !== "object") return undefined;
-    return hasFiledDocument(before, filed, this.#names) ? before : this.#versionOf(before, filed);
   }
 
   async compareDefinitions(): Promise<void> {

@@ -17,7 +17,12 @@ export type Standing =
   /** The file is new or changed, or its put was reverted. The next stage decides. */
   | { readonly kind: "file" }
   /** The file and the stored document have both changed. */
-  | { readonly kind: "both"; readonly decision: RevisionFacts }
+  | {
+      readonly kind: "both";
+      readonly decision: RevisionFacts;
+      readonly service: ServiceState;
+      readonly filed: FiledService;
+    }
   | { readonly kind: "newer"; readonly decision: RevisionFacts; readonly service: ServiceState }
   | { readonly kind: "removed"; readonly decision: RevisionFacts };
 
@@ -56,7 +61,7 @@ async function compareStored(
   if (filed === undefined)
     return (await wasFiled(comparison, file, service)) ? { kind: "newer", decision, service } : FILE;
   const isBehind = isSameFile(filed, file, deviceNames) || (await precedesEdits(comparison, file, service));
-  return isBehind ? { kind: "newer", decision, service } : { kind: "both", decision };
+  return isBehind ? { kind: "newer", decision, service } : { kind: "both", decision, service, filed };
 }
 
 /** Whether the service had the file's document before its last edits in the console, as when it is edited while a pull is in review. */

@@ -1,10 +1,11 @@
 /** Finds the revision that gave a service its document. A refresh, move or rename writes the service, but keeps that. */
 import serialize from "canonicalize";
+import type { FiledService } from "../../../../graph/access/origin-files-log.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import type { RevisionFacts } from "../../../../plan/documents/revision-facts.ts";
 import type { ServiceState } from "../../../../services/desired-state.ts";
 import { revisionFacts } from "../../../intent/history/revision-facts.ts";
-import type { StoredDocument } from "../../commits/filed-service.ts";
+import { type StoredDocument, hasFiledDocument } from "../../commits/filed-service.ts";
 import { writtenOnRemove } from "../../../../services/instance-details.ts";
 
 export interface DocumentDecision {
@@ -25,6 +26,18 @@ export async function documentDecision(history: GraphStore, service: ServiceStat
     if (!isNeutral && !hasSameDocument(before, version)) return { decision, before };
     version = before;
   }
+}
+
+/** The earlier version of the service that had the filed document. `devices` has their names by id. */
+export async function filedVersion(
+  history: GraphStore,
+  service: ServiceState,
+  filed: FiledService,
+  devices: ReadonlyMap<string, string>,
+): Promise<ServiceState | undefined> {
+  const { before } = await documentDecision(history, service);
+  if (typeof before !== "object") return undefined;
+  return hasFiledDocument(before, filed, devices) ? before : filedVersion(history, before, filed, devices);
 }
 
 async function versionBefore(history: GraphStore, service: ServiceState): Promise<ServiceState | undefined> {

@@ -5,7 +5,7 @@
  *     last applied   file      stored    submitted
  *     vlan 10        vlan 10   vlan 20   vlan 20, listed under "Not corrected"
  *     vlan 10        vlan 20   vlan 20   vlan 20
- *     vlan 10        vlan 30   vlan 20   vlan 30, with a warning
+ *     vlan 10        vlan 30   vlan 20   vlan 30, with a warning; see `lost-edits.ts`
  *     vlan 10        vlan 10   removed   nothing, listed under "Not corrected"
  */
 import type { SubmissionDocument } from "../../../../contract/documents.ts";
@@ -21,10 +21,12 @@ import { POOL_PREFIX } from "../../../../services/pools/extent.ts";
 import { storedInstanceText } from "../../../intent/services/lifecycle/stored-instance.ts";
 import { type DocumentSources, orRefuse } from "../../../inventory/compile-context.ts";
 import { revertFinder } from "../reverted-puts.ts";
-import { compareService } from "./compare-service.ts";
+import { unlessPruned } from "../../../base/stored/stored-plan.ts";
+import { type Standing, compareService } from "./compare-service.ts";
 import { type Comparison, type DocumentTerms, newerPut } from "./comparison.ts";
-import { namesChangedBy } from "./document-history.ts";
+import { filedVersion, namesChangedBy } from "./document-history.ts";
 import { lastFiles } from "./last-files.ts";
+import { type LostEdit, lacksNewerPut } from "./lost-edits.ts";
 import { definitionDigest } from "../../../intent/changes/put-definitions.ts";
 import { newerDefinition } from "./newer-definitions.ts";
 import { mayChange } from "../../../../services/put/unrecorded-inputs.ts";
@@ -32,6 +34,8 @@ import { mayChange } from "../../../../services/put/unrecorded-inputs.ts";
 export interface NewerPuts {
   readonly notCorrected: Difference[];
   readonly undone: Difference[];
+  /** Those of `undone` that nobody asked to undo. */
+  readonly lost: LostEdit[];
 }
 
 interface KeptDocuments extends Submission, NewerPuts {
@@ -49,7 +53,14 @@ export async function keepNewerPuts(
   submission: SubmissionDocument,
   files: ReadFiles,
 ): Promise<KeptDocuments> {
-  const result: KeptDocuments = { ...files, instances: files.live, notCorrected: [], undone: [], renamed: [] };
+  const result: KeptDocuments = {
+    ...files,
+    instances: files.live,
+    notCorrected: [],
+    undone: [],
+    lost: [],
+    renamed: [],
+  };
   if (submission.directories === undefined || submission.repair === undefined) return result;
   const comparison = await comparisonFor(sources, submission);
   result.notCorrected.push(...(await newerDefinitions(comparison, files)));
@@ -68,6 +79,7 @@ export async function keepNewerPuts(
     else if (standing.kind === "both" || isRepaired(comparison, name)) {
       instances.push(file);
       result.undone.push({ service: name, reason: "revert", decision: standing.decision });
+      if (standing.kind === "both") result.lost.push(...(await lostEdits(comparison, file, standing)));
     } else if (standing.kind === "removed") {
       const remedy = { kind: "removal", file: file.position.source, edits: [] } as const;
       result.notCorrected.push(newerPut(name, standing.decision, remedy));
@@ -82,6 +94,18 @@ export async function keepNewerPuts(
     }
   }
   return { ...result, instances, definitions };
+}
+
+async function lostEdits(
+  comparison: Comparison,
+  file: InstanceDocument,
+  { service, filed, decision }: Extract<Standing, { readonly kind: "both" }>,
+): Promise<readonly LostEdit[]> {
+  if (isRepaired(comparison, file.name)) return [];
+  const version = await unlessPruned(filedVersion(comparison.history, service, filed, comparison.deviceNames));
+  const applied = version && (await unlessPruned(storedDocument(comparison, file, version)));
+  const stored = await storedDocument(comparison, file, service);
+  return lacksNewerPut({ applied, file, stored }) ? [{ file, decision }] : [];
 }
 
 function inputsAfter(present: PresentInputs, given: readonly DefinitionDocument[]): PresentInputs {

@@ -5,7 +5,7 @@ import type { ServiceState } from "../../../../services/desired-state.ts";
 import { type SubmittedFiles, isSubmitted } from "../../../../services/documents/origins.ts";
 import { refusal } from "../../../inventory/compile-context.ts";
 
-type UnfiledDiagnosticCode = "not-pulled";
+export type UnfiledDiagnosticCode = "not-pulled";
 
 /**
  * Gives the notices of a directory put. `absent` are the stored services that it does not define, and `replaced` those whose

@@ -35,7 +35,8 @@ export async function alteredByProposal(
   if (commit === undefined || proposal === undefined || heldProposal === undefined) return undefined;
   if (!(await isOutstanding(store, commit))) return undefined;
   const document = await commonDocument(store, heldProposal, proposal);
-  if (document === undefined || (await isRescheduled(store, plan)) || (await isReleased(context, hold))) return undefined;
+  if (document === undefined || (await isRescheduled(store, plan)) || (await isReleased(context, hold)))
+    return undefined;
   const remedy = `tenure plan lift ${plan}`;
   return {
     code: "held-change",

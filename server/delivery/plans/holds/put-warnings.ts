@@ -36,9 +36,7 @@ export async function supersededHoldWarnings(
     const hold = view && (await approvedHold(store, view));
     if (hold?.condition === undefined || (await isLifted(store, hold))) continue;
     if ((await isHandedOn(store, hold.view)) || (await wasApplied(store, hold.view))) continue;
-    warnings.push(
-      `this plan supersedes plan ${plan}, which was approved for ${heldText(hold.window, timeZone)}`,
-    );
+    warnings.push(`this plan supersedes plan ${plan}, which was approved for ${heldText(hold.window, timeZone)}`);
   }
   return warnings;
 }
