@@ -1,7 +1,8 @@
 /** Where a put also corrects overrides and drift. */
 import { getOrCreate } from "../../model/grouped.ts";
 import type { Difference } from "../../plan/documents/difference.ts";
-import type { DeviceId } from "../desired-state.ts";
+import { type DeviceId, MANUAL_EDIT } from "../desired-state.ts";
+import { overridesOf } from "../overrides/overrides.ts";
 import type { Repair, Repairs } from "../ownership/apply-changes.ts";
 import { reasonsIn } from "../status.ts";
 import type { KnownDrift } from "./present-state.ts";
@@ -59,11 +60,18 @@ function outcomeOf(facts: TargetFacts): Repair | "read" | "unreadable" | KnownDr
 }
 
 /** A request that does not say what to repair, repairs its services. */
-function repairTest({ request, previous }: PutContext): (name: string) => boolean {
+function repairTest(context: PutContext): (name: string) => boolean {
+  const { request, previous } = context;
   const { repair = true } = request.submission;
   const submitted = [...request.instances.map(({ written }) => written.name), ...request.pruned];
   const names = new Set(typeof repair === "boolean" ? (repair ? submitted : []) : repair);
-  return (name) => names.has(name) && previous.get(name)?.paused !== true;
+  return (name) => names.has(name) && previous.get(name)?.paused !== true && !keepsOverrides(context, name);
+}
+
+/** The file may hold many services, so its put does not show that the user wants this one's values back. */
+function keepsOverrides({ request, previous }: PutContext, name: string): boolean {
+  const service = request.submission.keepsOverrides && previous.get(name);
+  return service !== undefined && overridesOf(service).some(({ by }) => by === undefined || by === MANUAL_EDIT);
 }
 
 /** Asks for the drift of each device once, and only if the answer matters. */
@@ -81,7 +89,7 @@ function factFinder(
     return async (id) => {
       const isPaused = paused.has(id);
       const mayRepair = isRepaired(service) && !isPaused;
-      const isAsked = allTargets && (mayRepair || repair === false);
+      const isAsked = allTargets && (mayRepair || repair === false || keepsOverrides(context, service));
       const known = isAsked || !previous.has(service) ? undefined : await getOrCreate(drifts, id, () => driftOf?.(id));
       const drift = known?.services.has(previousName(context, service)) === true ? known.reason : undefined;
       const isDue = isAsked || drift !== undefined || inconsistent.has(id) || driftOf === undefined;

@@ -24,6 +24,8 @@ export interface PutRequest {
 export interface SubmissionOptions extends SubmittedFiles {
   /** The services whose overrides and known drift are corrected. Absent: all submitted ones. */
   readonly repair?: boolean | readonly string[] | undefined;
+  /** Without `repair`: a service that an edit or accepted drift overrides is not repaired. */
+  readonly keepsOverrides?: true | undefined;
   /** Reads all their targets, also where no drift is known. If `repair` is false, those of every instance. */
   readonly allTargets?: boolean | undefined;
   /** Services to compile again where they wait for a precondition. */

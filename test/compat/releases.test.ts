@@ -29,6 +29,10 @@ const WITH_CALENDAR: ReadonlySet<string> = new Set([
 ]);
 /** The in-process engine cannot describe a Schedule, so it does not run this read of a backup. */
 const NEEDS_TEMPORAL = "watch status";
+/** Recorded commands that an upgrade step of the changelog changes. */
+const UPGRADED_STEPS: Readonly<Record<string, string>> = {
+  "service put network/storage.yaml --commit HEAD": "service put network/storage.yaml --commit HEAD --repair",
+};
 /** An upgrade runs over a hundred commands. */
 const UPGRADE_MS = 5 * PATIENCE_MS;
 
@@ -56,7 +60,9 @@ function linesOf(release: string, file: string): string[] {
 }
 
 function repliesOf(release: string, part: string): Omit<Recorded, "index">[] {
-  return linesOf(release, `${part}.jsonl`).map((line) => JSON.parse(line));
+  return linesOf(release, `${part}.jsonl`)
+    .map((line) => JSON.parse(line))
+    .map((reply) => ({ ...reply, step: UPGRADED_STEPS[reply.step] ?? reply.step }));
 }
 
 /** The title that Tenure gives a revision may have gained the values of its change. */
@@ -186,8 +192,8 @@ describe.each(readdirSync(RELEASES).filter((release) => !LONG_ONLY.includes(rele
         });
       });
 
-      test("a put of the service's file plans to undo the accepted drift", () => {
-        expect(valueOf(results.online, "service put network/storage.yaml --commit HEAD")).toMatchObject({
+      test("a repair from the service's file plans to undo the accepted drift", () => {
+        expect(valueOf(results.online, "service put network/storage.yaml --commit HEAD --repair")).toMatchObject({
           operations: 1,
           consent: [{ team: "storage" }],
         });

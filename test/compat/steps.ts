@@ -138,7 +138,7 @@ export const ONLINE = [
   "set r1 /interfaces/interface[name=eth0]/mtu 1400 --preview",
   "source sync",
   "service put network --origin network --prune --commit HEAD~1",
-  "service put network/storage.yaml --commit HEAD",
+  "service put network/storage.yaml --commit HEAD --repair",
   "plan withdraw $PLAN --comment keep",
   "delete r1 /interfaces/interface[name=eth0]/description --preview",
   "service pause uplink",

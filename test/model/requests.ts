@@ -23,7 +23,7 @@ export function filesOf(documents: readonly object[], directory: string | undefi
 export function requestFor(ask: Ask): readonly [string, object] {
   switch (ask.kind) {
     case "put": {
-      const { instances, documents = {}, directory, repair, commit } = ask;
+      const { instances, documents = {}, directory, repair = true, commit } = ask;
       const all = [
         ...instances.map(instanceDocument),
         ...Object.entries(documents).map((each) => documentFor(...each)),

@@ -103,7 +103,7 @@ class Sequence {
       spec,
       ...(isRenamed && { renamedFrom: previous.name }),
     };
-    await this.#apply(`put ${JSON.stringify(document)}`, site.startPut(JSON.stringify(document)));
+    await this.#apply(`put ${JSON.stringify(document)}`, site.startPut(JSON.stringify(document), { repair: true }));
 
     const listed = written.map((each) => (each === VARIABLE ? this.#variable : each));
     const next = union(exclusive === true ? [] : without(servers, previous?.servers ?? []), listed);

@@ -265,7 +265,7 @@ acrossChange("a path names a line by its text, and only with that value", "paths
     expect(await cli.ok(["delete", "paths", RATE, "--full"])).toContain("no logging rate 5");
     await apply(JSON.parse(await cli.ok(["set", "paths", "/line[text='logging depth 7']", "--json"])));
     expect((await site.service("shallow")).status.kind).toBe("inconsistent");
-    await apply(put(service));
+    await apply(cli.plan(`service put @ ${ANY_LINE} --repair`, service));
     expect(shell.device.text()).not.toContain("depth");
   };
 });

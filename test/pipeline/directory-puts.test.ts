@@ -132,7 +132,7 @@ describe("overrides", () => {
     expect(mtuOn(desk)).toBe("1400");
   });
 
-  test("--include-drift undoes no override; a put of the file, or a changed value, does and says whose", async () => {
+  test("--include-drift or a put of the file undoes no override; --repair or a changed value does, and says whose", async () => {
     const [device] = await site.imported(["e1"]);
     const lab = new DirectoryLab(site, "e");
     await lab.write("one.yaml", ...ruled("e-one", ["e1"], [mtu(9000)]));
@@ -140,7 +140,11 @@ describe("overrides", () => {
     await lab.apply("set", "e1", MTU, "1400", "--comment", "tunnel");
     expect((await lab.put("--include-drift")).operations).toBe(0);
     expect(await lab.tenure(0, "service", "put", lab.path, "--preview")).toMatch(/Not corrected\n.*"tunnel"/u);
-    expect((await lab.plan("service", "put", `${lab.path}/one.yaml`)).text).toMatch(/undoes an earlier .*"tunnel"/u);
+    const putFile = (...more: string[]) => lab.plan("service", "put", `${lab.path}/one.yaml`, ...more);
+    expect((await putFile("--include-drift")).operations).toBe(0);
+    await lab.write("one.yaml", ...ruled("e-one", ["e1"], [mtu(9000), contact("x")]));
+    expect(await putFile()).toMatchObject({ operations: 1, text: expect.stringMatching(/Not corrected\n.*"tunnel"/u) });
+    expect((await putFile("--repair")).text).toMatch(/undoes an earlier .*"tunnel"/u);
     await lab.write("one.yaml", ...ruled("e-one", ["e1"], [mtu(9100)]));
     expect((await lab.put()).text).toMatch(/undoes an earlier .*"tunnel"/u);
     expect(mtuOn(device)).toBe("9100");

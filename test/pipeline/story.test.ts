@@ -137,7 +137,7 @@ describe.concurrent("the pipeline", () => {
     expect((await site.show("d2")).sync).toMatchObject({ kind: "in-sync" });
   });
 
-  test("drift is found and enforced; another is accepted and makes its owner inconsistent until it is put again", async () => {
+  test("drift is found and enforced; another is accepted and makes its owner inconsistent until a repair", async () => {
     const [r1] = await site.imported(["d1"]);
     const text = mtuService({ name: "uplink", definition: "mtu-d", mtu: 9000, targets: ["d1"] });
     await site.apply(await site.put(text));
@@ -174,7 +174,8 @@ describe.concurrent("the pipeline", () => {
     const blame = await site.api.get<readonly BlameLine[]>("/devices/d1/blame", { path: mtuPath() });
     expect(blame).toMatchObject([{ setBy: { kind: "accept", plan: accept.plan }, owners: ["uplink"] }]);
 
-    expect(await site.apply(await site.put(text))).toMatchObject({ state: "applied", operations: 1 });
+    expect(await site.put(text)).toMatchObject({ operations: 0 });
+    expect(await site.apply(await site.put(text, { repair: true }))).toMatchObject({ state: "applied", operations: 1 });
     expect(mtuOn(r1)).toBe("9000");
     expect(await site.service("uplink")).toMatchObject({ status: { kind: "consistent" } });
     // What was accepted and nobody owns stays.

@@ -30,7 +30,7 @@ export const repairOption = (): Option =>
 export const repairFlags = (): readonly Option[] =>
   optionGroup("Repair", [repairOption(), option("--all-targets", "repair, and read every target to find its drift")]);
 
-/** A request that names its services, by file or by name, repairs them. */
+/** A request that names its services, by file or by name, leaves the choice to the server. */
 export function repairOf({ repair, allTargets }: RepairFlags, namesServices: boolean): boolean | string[] | undefined {
   if (repair === undefined) return allTargets ?? (namesServices ? undefined : false);
   return repair === true || [...repair];

@@ -86,7 +86,7 @@ async function start(
 ): Promise<StartedSubmission | undefined> {
   const documents = fixes.flatMap(({ service }) => (service ? JSON.stringify(service) : []));
   const files = [{ name: `fix of rule ${rule.name}`, text: documents.join("\n---\n") }];
-  if (documents.length > 0) return putServices(context, { ...request.change, files }, request.actor);
+  if (documents.length > 0) return putServices(context, { ...request.change, files, repair: true }, request.actor);
   const devices = Object.fromEntries(fixes.flatMap(({ id, lines }) => (lines ? [[id, lines]] : [])));
   const ids = Object.keys(devices);
   if (ids.length === 0) return undefined;

@@ -75,6 +75,7 @@ export async function storePut(
     expect,
     isUnfiled: fromForm === true || undefined,
     repair: requestedRepair(repair ?? (directories === undefined ? undefined : false), allTargets),
+    keepsOverrides: (repair === undefined && directories === undefined && allTargets !== true) || undefined,
     allTargets: change.includeDrift === "include" || allTargets,
   };
   const content = {
