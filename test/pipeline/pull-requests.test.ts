@@ -318,6 +318,7 @@ test.each(["after-merge", "before-merge"])("unrelated pull requests keep and lis
       "service",
       "put",
       mode === "after-merge" ? clone : join(clone, "port.yaml"),
+      "--allow-diverged",
       "--comment",
       "Ticket 12",
     ),
