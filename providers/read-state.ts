@@ -26,6 +26,9 @@ export function canReadState(connection: DeviceConnection): connection is Device
   return "readState" in connection;
 }
 
+/** The reply to a show command gives no result. The session is still usable. */
+export class ShowCommandError extends Error {}
+
 /** Of a device that has no models for its state tables. */
 export interface ReadTables {
   /** For one read of the tables. */

@@ -1,6 +1,7 @@
 /** Show commands with names from a device's output, and the errors of their replies. */
 import { deviceText } from "../transport/device-text.ts";
 import { filled } from "./write/session-commands.ts";
+import { ShowCommandError } from "../read-state.ts";
 
 export type RunCommand = (command: string) => Promise<string>;
 
@@ -21,9 +22,6 @@ export function showCommand(template: string, values: Values): string {
   if (problem !== undefined) throw new Error(problem);
   return filled(template, values);
 }
-
-/** The reply to a show command gives no result. The session is still usable. */
-export class ShowCommandError extends Error {}
 
 export function refusedCommand(command: string, refusal: string): Error {
   return new ShowCommandError(`the device refused "${command}": ${deviceText(refusal)}`);

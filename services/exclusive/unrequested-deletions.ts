@@ -6,7 +6,7 @@ import { namesText } from "../../plan/text/value-text.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { ServiceLink } from "../desired-state.ts";
 import type { DeviceDraft } from "../ownership/draft/device-draft.ts";
-import { UNREQUESTED_EFFECT } from "../resources/unrequested-effects.ts";
+import { UNREQUESTED_EFFECT } from "../unrequested-effect.ts";
 import { exclusiveListOf } from "./foreign-entries.ts";
 
 export interface EnforcedClaim {

@@ -8,7 +8,7 @@ import { type PresentInputs, outdatedReasons, presentInputs } from "../inputs/ou
 import type { Change, PutInstance } from "../ownership/propose.ts";
 import { waitingDevices } from "../resources/conditions.ts";
 import { UNFILTERED_PEER } from "../resources/unfiltered-peers.ts";
-import { UNREQUESTED_EFFECT } from "../resources/unrequested-effects.ts";
+import { UNREQUESTED_EFFECT } from "../unrequested-effect.ts";
 import type { PresentState } from "./present-state.ts";
 import { previousDocument } from "./previous-document.ts";
 import type { PutContext } from "./put-context.ts";

@@ -1,11 +1,8 @@
 /** The warnings of mappings that refuse a user's put, until its document asks for the effect. */
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import type { DeviceChange } from "../ownership/apply-changes.ts";
+import { UNREQUESTED_EFFECT } from "../unrequested-effect.ts";
 import { resourceError } from "./resource-yields.ts";
-
-export type EffectDiagnosticCode = "unrequested-effect";
-
-export const UNREQUESTED_EFFECT: EffectDiagnosticCode = "unrequested-effect";
 
 export function unrequestedEffects(
   changes: readonly DeviceChange[],

@@ -7,12 +7,11 @@ import { type TableSource, collectTables } from "../../../plan/state/collect-tab
 import { withPrefixLists } from "../../../plan/state/list-prefixes.ts";
 import { type Routing, requiredTables, withRelevance } from "../../../plan/state/required-tables.ts";
 import { titlesText } from "../../../plan/state/state-text.ts";
-import { ShowCommandError } from "../../../providers/cli/show-command.ts";
 import { TABLES_FORMAT, type TablesDocument } from "../../../plan/state/state-report.ts";
 import { type StateTable, TABLE_NAMES, withoutTimers } from "../../../plan/state/tables.ts";
 import type { DeviceConnection } from "../../../providers/capability.ts";
 import { tableRules } from "../../../plan/device/profile/cli-rules.ts";
-import { canReadState, canReadTables } from "../../../providers/read-state.ts";
+import { ShowCommandError, canReadState, canReadTables } from "../../../providers/read-state.ts";
 import { isProviderError } from "../../../providers/error.ts";
 import { asRefusal } from "../write/step-error.ts";
 import { checkRead } from "./state-of.ts";
