@@ -21,6 +21,8 @@ export interface Listing {
   readonly named: readonly string[];
   /** The text of a failed read. It may throw instead. */
   readonly describe: (error: unknown) => string;
+  /** Whether a table keeps its counts after this failure of a list. By default it is unreadable. */
+  readonly keepsCounts?: ((error: unknown) => boolean) | undefined;
 }
 
 export class Budget {
@@ -45,7 +47,7 @@ export async function withPrefixLists(tables: readonly StateTable[], listing: Li
     try {
       return { ...table, lists: await read() };
     } catch (error) {
-      return { name: table.name, problem: describe(error) };
+      return listing.keepsCounts?.(error) === true ? table : { name: table.name, problem: describe(error) };
     }
   };
 

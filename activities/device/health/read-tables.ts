@@ -38,6 +38,8 @@ export interface TablesRequest {
   readonly prefixes?: readonly string[] | undefined;
   /** For a read that must be quick, such as the second one of a rollout that only reports. */
   readonly countsOnly?: boolean | undefined;
+  /** The default check compares counts if the device refuses a list of prefixes, or prints an unknown line in it. */
+  readonly isDefault?: boolean | undefined;
 }
 
 /** A table that cannot be read has a problem instead of rows. Only `describe` can make it throw. */
@@ -50,7 +52,8 @@ export async function readTables(
   const describe = (error: unknown): string => problemText(request.describe(error));
   const tables = await collectTables(request.tables ?? sourceOf(connection, model), describe);
   const source = canReadTables(connection) && !countsOnly ? connection.prefixSource?.() : undefined;
-  return source === undefined ? tables : withPrefixLists(tables, { source, named, describe });
+  const keepsCounts = (error: unknown): boolean => request.isDefault === true && error instanceof ShowCommandError;
+  return source === undefined ? tables : withPrefixLists(tables, { source, named, describe, keepsCounts });
 }
 
 /** The same, but throws if the device rejects the login or stops answering, which says nothing about a table. */
@@ -86,8 +89,10 @@ export async function readDefaultBaseline(
   const failure = failures.get(unread.problem);
   // The workflow retries a lost session.
   if (isProviderError(failure)) asRefusal(failure);
+  const skip =
+    model.profile.shell === undefined ? "" : `skip it with the provider option skipReads=state-${unread.name}, `;
   throw new Error(
-    `could not read ${titlesText([unread.name])} for the default check (${unread.problem ?? ""}). Make this state readable, or repeat the command with --no-check`,
+    `could not read ${titlesText([unread.name])} for the default check (${unread.problem ?? ""}). Make this state readable, ${skip}or repeat the command with --no-check`,
   );
 }
 

@@ -13,7 +13,12 @@ import { type TablesRequest, hasTables, problemText, readTables, tablesDocument 
 
 export function tablesRequest(attempt: DeviceAttempt, read?: CheckRead): TablesRequest {
   const { state } = attempt.approved.section;
-  return { describe: (error) => attempt.describe(error), prefixes: state?.prefixes, tables: read?.tables };
+  return {
+    isDefault: attempt.progress.stateReport?.isDefault,
+    describe: (error) => attempt.describe(error),
+    prefixes: state?.prefixes,
+    tables: read?.tables,
+  };
 }
 
 /** Stores the tables, and journals the report that waits for the second read. */

@@ -167,6 +167,14 @@ describe("listed prefixes", () => {
     const tables = await withPrefixLists(counts, { source, named: [], describe: String });
     expect(tables.filter(({ problem }) => problem).map(({ name }) => name)).toEqual(["bgp-sent"]);
   });
+
+  test("the default check keeps the counts of a list that cannot be read", async () => {
+    const refuse = () => Promise.reject(new Error("unknown output"));
+    const source = { routes: refuse, sent: refuse, received: refuse };
+    const counts = countsOf({ peers: { [ISP]: { received: [A], sent: [B] } } });
+    const tables = await withPrefixLists(counts, { source, named: [], describe: String, keepsCounts: () => true });
+    expect(tables).toMatchObject(counts);
+  });
 });
 
 describe("a revert", () => {
