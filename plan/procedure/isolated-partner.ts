@@ -41,8 +41,11 @@ export function dependsOnDevice(partner: Facing, device: Facing): boolean {
 }
 
 function reachesOthers({ tables, toOther }: Facing): boolean {
-  return tablesOf(tables, PROTOCOLS).some(({ name, rows = [] }) => {
-    const up = rows.filter(({ value }) => isUp(value));
+  const routing = tablesOf(tables, PROTOCOLS);
+  // An iBGP session runs over the IGP, so only the adjacencies show where it leads.
+  const hasIgp = routing.some((table) => table.name !== "bgp" && hasSession(table));
+  return routing.some(({ name, rows = [] }) => {
+    const up = rows.filter(({ value, internal }) => isUp(value) && !(hasIgp && internal === true));
     if (name === "bgp") return up.some(({ key }) => !toOther.sessions.includes(key));
     // A shared segment may have further neighbors than the other device.
     const ports = up.map(({ of = "" }) => toOther.interfaces.find((port) => isSameInterface(of, port)));

@@ -47,12 +47,14 @@ const facing = (bgp, ospf = []) => ({
   ],
   toOther: { interfaces: ["GigabitEthernet0/1"], sessions: [MUTUAL.key] },
 });
-const reflector = (value) => ({ key: "192.0.2.9", value });
-const CONNECTED = facing([MUTUAL, reflector("established")], [ADJACENT]);
+const reflector = (value) => ({ key: "192.0.2.9", value, internal: true });
+const CONNECTED = facing([MUTUAL, { key: "198.51.100.1", value: "established" }], [ADJACENT]);
 
 test.each([
   ["has no other that is up", facing([MUTUAL, reflector("active")], [ADJACENT]), CONNECTED, true],
-  ["has another session", CONNECTED, CONNECTED, false],
+  ["has an external session", CONNECTED, CONNECTED, false],
+  ["reaches a reflector only through it", facing([MUTUAL, reflector("established")], [ADJACENT]), CONNECTED, true],
+  ["reaches a reflector without an IGP", facing([MUTUAL, reflector("established")]), CONNECTED, false],
   [
     "has a neighbor on another port",
     facing([MUTUAL], [{ key: "c on Gi0/2", of: "Gi0/2", value: "full" }]),
