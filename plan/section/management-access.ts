@@ -51,7 +51,7 @@ export function managementOf(
   const missing = now.missing.filter((each) => !isGuarded[each]);
   // Behind NAT any interface may carry the session. A device on the worker's own host needs none.
   const isGuessed = lacksTimer && missing.includes("address") && !isLoopbackAddress(access.address);
-  const possible = isGuessed ? addressedInterfaces(observed.tree, hints) : [];
+  const possible = isGuessed ? [...addressedInterfaces(observed.tree, hints), ...managementPorts(observed.tree)] : [];
   const guessed = touchedPaths([...possible, ...boundTemplates(observed.tree, possible, hints)], operations);
   const found = [...selected, ...now.paths, ...findManagementPath(expected, access, hints).paths];
   const templates = [observed.tree, expected].flatMap((tree) => boundTemplates(tree, found, hints));
@@ -60,6 +60,15 @@ export function managementOf(
     paths: [...found, ...templates, ...filters, ...guessed],
     findings: missing.length === 0 ? [] : [{ kind: "management-path-unknown", path: "/", missing }],
   };
+}
+
+/** With DHCP, EOS lists no address for them. In a profile they would end the guess, although access may be in band. */
+const MANAGEMENT_PORTS = ["Management0", "Management1", "Management1/1"].map(
+  (name) => `/openconfig-interfaces:interfaces/interface[name='${name}']`,
+);
+
+function managementPorts(tree: DataTree): readonly InstancePath[] {
+  return patternsOf(tree.schema, MANAGEMENT_PORTS).flatMap((pattern) => pathsIn(tree, pattern));
 }
 
 /** The paths of the operations that touch these nodes, apart from descriptions. */

@@ -74,3 +74,21 @@ test.each([
   const input = { profile: standardProfile("restconf"), access, observed: { tree: before } };
   expect(texts(managementOf(input, after, operations).paths)).toEqual(paths);
 });
+
+test("behind NAT, a management port with DHCP is management access", () => {
+  const module = `module openconfig-interfaces { namespace "urn:oc"; prefix oc;
+    container interfaces { list interface { key name; leaf name { type string; } leaf mtu { type uint16; } } } }`;
+  const sources = [{ name: "openconfig-interfaces", text: module }];
+  const eos = valueOf(compileYang(sources, { implement: "all", features: "all" }));
+  const [before, after] = [1500, 9000].map((mtu) =>
+    jsonTree(eos, {
+      "openconfig-interfaces:interfaces": { interface: ["Ethernet1", "Management1"].map((name) => ({ name, mtu })) },
+    }),
+  );
+  const access = { address: "198.51.100.1", user: "", lacksTimer: true };
+  const { operations } = compare(after, before, { defaultsMode: "explicit" });
+  const input = { profile: standardProfile("restconf"), access, observed: { tree: before } };
+  expect(texts(managementOf(input, after, operations).paths)).toEqual([
+    "/openconfig-interfaces:interfaces/interface[name='Management1']/mtu",
+  ]);
+});
