@@ -78,7 +78,7 @@ function otherDefaults(typed: TypedLine): LineProblem | undefined {
   return problemAt(
     typed,
     `the device has ${JSON.stringify(present.text)}, so its timers and policies would differ from the text, and no command changes that`,
-    "change it in the device's frr.conf and restart FRR, or delete this line and write the settings that it implies",
+    "change it in the device's frr.conf, restart FRR and then accept the drift, or delete this line and write the settings that it implies",
   );
 }
 
