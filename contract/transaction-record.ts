@@ -139,11 +139,8 @@ export type SaveResult =
 
 export interface DeviceProgress extends TransactionDevice, DeviceFacts {
   readonly commitClass: CommitClass;
-  /**
-   * It has the change already, out of band, and may not have saved it. Its only session precedes the decision, so it is
-   * saved only if it is `alone`: another device could still abort the transaction.
-   */
-  readonly savesOnly?: "alone" | "with-others";
+  /** It has the change already, out of band, and may not have saved it. It is saved after the transaction. */
+  readonly savesOnly?: true;
   readonly health?: CheckTiming;
   readonly stateTiming?: CheckTiming;
   /** One device keeps those of the whole transaction. */

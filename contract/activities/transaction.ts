@@ -36,6 +36,8 @@ export interface Participant {
   readonly operations: number;
   readonly timeouts: DeviceReference["timeouts"];
   readonly site?: DeviceReference["site"];
+  /** It has the change already, and is saved after the transaction. Releases up to 0.30 never set it. */
+  readonly savesOnly?: true | undefined;
   /** The longest times of its health checks; absent without checks. */
   readonly health?: CheckTiming | undefined;
   /** Present if its state is compared before and after the change. */

@@ -67,8 +67,8 @@ export const RESOLVE_SIGNAL = "resolve";
 export interface SaveDeviceInput {
   /** Device id. */
   readonly device: string;
-  /** `retry`: a save has just failed; try again several times, with growing pauses. */
-  readonly mode: "once" | "retry";
+  /** `retry`: a save has just failed; try again several times, with growing pauses. `due`: one immediate attempt for a transaction. */
+  readonly mode: "once" | "retry" | "due";
   /** A device test saves the restored configuration. */
   readonly isTest?: boolean;
   /** The plan of that test, whose review has listed the drift that is saved too. */

@@ -88,6 +88,8 @@ describe("a change whose save fails", () => {
     await tenure("device", "set", "volatile", "--no-save");
     expect(await changeOf(plan)).toMatchObject({ status: "applied" });
     expect((await site.show("volatile")).attention).toBeUndefined();
+    await event(plan, "plan.applied");
+    expect((await tenure("audit")).out).toContain("plan.save-waived");
 
     const next = await approve(await json("set", "volatile", mtuPath("eth1"), "1400"));
     expect(next).toMatchObject({ code: 0, out: expect.not.stringContaining("saving is off") });
@@ -123,13 +125,25 @@ describe("a change whose save fails", () => {
     expect(await changeOf(plan)).toMatchObject({ status: "applied" });
   });
 
+  test("is not applied if it is lost, and typed again after a later save", async () => {
+    const { device, plan } = await lostInReboot("retyped");
+    const other = await json("set", "retyped", mtuPath("eth1"), "1400");
+    device.setFaults([]);
+    await approve(other);
+    device.edit(interfaceXml("eth0", "<mtu>9000</mtu>"));
+    await site.drift(["retyped"]);
+    expect(await changeOf(plan)).toMatchObject({ status: "needs-attention" });
+    await tenure("device", "save", "retyped");
+    expect(await changeOf(plan)).toMatchObject({ status: "applied" });
+  });
+
   test.for(["accepted", "imported"])("is cancelled once its loss is %s", async (name) => {
     const { plan } = await lostInReboot(name);
     if (name === "accepted") await approve(await driftPlan(name, "accept"));
     else await site.importOf(name);
     expect(await changeOf(plan)).toMatchObject({
       status: "cancelled",
-      reason: expect.stringMatching(/did not keep it/u),
+      reason: expect.stringContaining(name === "accepted" ? "did not keep it" : "no longer have it"),
     });
   });
 
@@ -177,15 +191,23 @@ describe("a change that is already on the device", () => {
     expect(device.configXml("startup")).toContain("9000");
   });
 
-  test("needs a save of its own if another device could have aborted it", async () => {
+  test("is saved beside other devices", async () => {
     const [device] = await site.imported(["ahead", "behind"], WITH_STARTUP);
     const [lasting] = await site.imported(["committing"], { offer: { startup: "none" } });
     for (const each of [device, lasting]) each.edit(JUMBO);
-    const plan = await jumbo("ahead,behind,committing");
-    expect(await approve(plan)).toMatchObject({ code: 1, out: expect.stringContaining("tenure device save ahead") });
-    expect(device.configXml("startup")).not.toContain("9000");
-    expect(await tenure("device", "save", "ahead")).toMatchObject({ code: 0 });
-    expect(await changeOf(plan)).toMatchObject({ status: "applied" });
+    expect(await approve(await jumbo("ahead,behind,committing"))).toMatchObject({ code: 0 });
+    expect(device.configXml("startup")).toContain("9000");
+  });
+
+  test("is pending while its save fails, and applied by a retry", async () => {
+    const [device] = await site.imported(["crammed"], WITH_STARTUP);
+    device.edit(JUMBO);
+    device.setFaults([FULL]);
+    const plan = await jumbo("crammed");
+    expect(await approve(plan)).toMatchObject({ code: 5, out: expect.stringContaining("flash is full") });
+    device.setFaults([]);
+    await event(plan, "plan.applied");
+    expect(device.configXml("startup")).toContain("9000");
   });
 });
 

@@ -6,7 +6,7 @@ import { backoffMs } from "../backoff.ts";
 import { workflowNow } from "../clock.ts";
 import { failureText } from "../failure-text.ts";
 import { activitiesFor, batchName, batchesOf, inWindow, pauseText } from "./batches.ts";
-import { retrySave } from "./save-device.ts";
+import { retrySave, saveUnwritten } from "./save-device.ts";
 import {
   type DeviceRun,
   type TransactionState,
@@ -90,6 +90,7 @@ export async function carryOut(
   await Promise.all(work);
   await committed;
   const conclusion = await control.concludeTransaction({ transaction, abort: state.abort });
+  if (decision === "confirm") await saveUnwritten(state.runs, transaction);
   noteOutcomes(state, conclusion.result.outcomes);
   enterStep(state, conclusion.result.kind);
   return conclusion;

@@ -1,6 +1,7 @@
 /** Saves the running configuration of a device outside a transaction. No lock is held between attempts. */
 import {
   ParentClosePolicy,
+  condition,
   setCurrentDetails,
   sleep,
   startChild,
@@ -24,11 +25,14 @@ const RETRIES = 8;
 /** Each attempt that a suspended credential prevents adds a retry, up to this total: over two hours, or two trials. */
 const MAX_RETRIES = 42;
 const LONGEST_PAUSE_MS = 300_000;
+const SAVES_AT_ONCE = 50;
+/** Another plan may hold the lock. The save then goes on after the transaction has ended. */
+const SAVE_WAIT_MS = 60_000;
 
 export async function saveDevice(input: SaveDeviceInput): Promise<SaveResult> {
   const { device, mode } = input;
   upsertSearchAttributes({ TenureDevice: [device], TenurePhase: ["saving"] });
-  if (mode === "once") return saveOnce(input, 0);
+  if (mode !== "retry") return saveOnce(input, 0);
   let retries = RETRIES;
   for (let retry = 1; ; retry += 1) {
     const repeat = attemptText("save", retry + 1);
@@ -59,7 +63,7 @@ function saveOnce(input: SaveDeviceInput, attempt: number, repeat?: string): Pro
       token,
       plan: input.plan,
     });
-    const startedBy = input.mode === "retry" || input.isTest === true ? "tenure" : "user";
+    const startedBy = input.mode !== "once" || input.isTest === true ? "tenure" : "user";
     await graph.recordSaving({ device, result, startedBy });
     return result;
   });
@@ -73,4 +77,29 @@ export async function retrySave({ device, name }: Participant, transaction: stri
     parentClosePolicy: ParentClosePolicy.ABANDON,
     staticSummary: `save ${name}`,
   }).catch(() => undefined);
+}
+
+/** Saves the devices that had the change already. Call it once the transaction has released their locks. */
+export async function saveUnwritten(participants: readonly Participant[], transaction: string): Promise<void> {
+  const due = participants.filter(({ savesOnly }) => savesOnly);
+  for (let start = 0; start < due.length; start += SAVES_AT_ONCE)
+    await Promise.all(due.slice(start, start + SAVES_AT_ONCE).map((each) => saveOrRetry(each, transaction)));
+}
+
+async function saveOrRetry(participant: Participant, transaction: string): Promise<void> {
+  const { device, name } = participant;
+  const attempt: { kind?: SaveResult["kind"] } = {};
+  void startChild(saveDevice, {
+    args: [{ device, mode: "due" }],
+    workflowId: workflowId.saveDevice(device, `${transaction}/due`),
+    parentClosePolicy: ParentClosePolicy.ABANDON,
+    staticSummary: `save ${name}`,
+  })
+    .then((child) => child.result())
+    .then(
+      ({ kind }) => (attempt.kind = kind),
+      () => (attempt.kind = "failed"),
+    );
+  await condition(() => attempt.kind !== undefined, SAVE_WAIT_MS, named(`limit on waiting for the save of ${name}`));
+  if (attempt.kind === undefined || attempt.kind === "failed") await retrySave(participant, transaction);
 }

@@ -9,7 +9,6 @@ import { checkStaged, discardOwn, discardingOnError, foreignEdits, stage } from 
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { refuseNewSessionRisk } from "./session-check.ts";
 import { hasOtherUnmanaged } from "./other-unmanaged.ts";
-import { saveWithoutWrite } from "./save.ts";
 import { StepError } from "./step-error.ts";
 import {
   type ReadSession,
@@ -26,19 +25,17 @@ export function preflight(attempt: DeviceAttempt): Promise<void> {
     return withWriteSession(attempt, (session) =>
       withStagedChange(session, () => discardOwn(session, { rehearsed: true })),
     );
-  if (attempt.progress.savesOnly !== undefined)
-    return withWriteSession(attempt, async (session) => saveWithoutWrite(session, await readUnchanged(session)));
-  return withReadSession(attempt, async (session) => {
-    await readUnchanged(session);
-  });
+  // Only a write session shows whether the device saves each commit by itself.
+  return attempt.progress.savesOnly
+    ? withWriteSession(attempt, readUnchanged)
+    : withReadSession(attempt, readUnchanged);
 }
 
-async function readUnchanged({ attempt, connection, readRunning }: ReadSession): Promise<Snapshot> {
+async function readUnchanged({ attempt, connection, readRunning }: ReadSession): Promise<void> {
   refuseOtherModules(attempt.device, connection);
   const running = await readRunning();
   await refuseStale(attempt, running);
   await attempt.report({ seen: await attempt.keep(running) });
-  return running;
 }
 
 /** Locks the device, refuses a stale plan, stages the change, and calls `next` while the locks are held. */

@@ -46,23 +46,6 @@ export async function saveAfterChange(
   );
 }
 
-/** For a device that has the change already. No retry follows, so a failure needs a person at once. */
-export async function saveWithoutWrite(session: WriteSession, running: Snapshot): Promise<void> {
-  const { attempt, writer } = session;
-  if (writer.saving.method === "by-commit") return;
-  let saving: SaveResult = {
-    kind: "withheld",
-    message: `not saved: the change was made on the device out of band, and a reboot may lose it. Run: tenure device save ${attempt.device.name}`,
-  };
-  if (attempt.progress.savesOnly === "alone") {
-    await attempt.fence("save");
-    const result = await saveAfterChange(session, running);
-    saving = result.kind === "failed" ? { ...result, kind: "withheld" } : result;
-  }
-  warnIfUnsaved(attempt, saving);
-  await attempt.report({ saving });
-}
-
 export function warnIfUnsaved(attempt: DeviceAttempt, saving: SaveResult): void {
   if (saving.kind !== "saved" && !isSaveWaived(attempt.device.save, attempt.base.profile)) attempt.warn(saving.message);
 }

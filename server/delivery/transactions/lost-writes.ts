@@ -21,6 +21,8 @@ import { type DeviceSection, loadBeside, meets, placeOf, placesOf, sectionFor } 
 const SEARCHED_PLANS = 1000;
 const ROLLED_BACK = "since its confirm, perhaps to its rollback timer";
 const NEVER_SAVED = "before it was saved, perhaps in a reboot";
+const NOT_KEPT = "did not keep it, and desired state no longer has it";
+const UNDONE = "and desired state no longer have it";
 
 export interface DeviceRead {
   readonly device: string;
@@ -48,7 +50,8 @@ export async function reviewWrites(context: ServerContext, read: DeviceRead): Pr
     else if (holding?.kind === "dropped") {
       // A later change may replace an unsaved one, and a procedure undoes its temporary steps.
       const isUndone = holding.isPrevious && (await store.plan(plan))?.plan.step === undefined;
-      if (lost.includes(plan) || isUndone) await recordDrop(context, plan, device);
+      if (lost.includes(plan)) await recordDrop(context, plan, device, NOT_KEPT);
+      else if (isUndone) await recordDrop(context, plan, device, UNDONE);
     } else if (lost.includes(plan) && (holding !== undefined || read.isInSync === true)) {
       await inheritUnsaved(store, plan, device);
       await endFact(store, deviceOfPlan(plan, device), "Lost");
@@ -117,7 +120,7 @@ async function holdingOf(context: ServerContext, plan: string, read: DeviceRead)
   // A device test undoes its own change.
   if (own === undefined || own.options.test !== undefined) return undefined;
   const loaded = await loadBeside(context, own.section, await readObservation(context.read, read.observation));
-  if (loaded === undefined) return undefined;
+  if (loaded === undefined) return lossByDesiredState(context, own.section, read);
   const { base, live } = loaded;
   const isWritten = touchedBy(base.operations);
   const isAdopted = meets(own.section.findings.filter(isAdoptedDrift).flatMap(placesOf));
@@ -131,16 +134,32 @@ async function holdingOf(context: ServerContext, plan: string, read: DeviceRead)
   return { kind: isWanted ? "lost" : "dropped", isPrevious };
 }
 
+/** For a read with other modules than the plan's, as after a reboot into a new release. */
+async function lossByDesiredState(
+  context: ServerContext,
+  section: PlanSection,
+  read: DeviceRead,
+): Promise<Holding | undefined> {
+  if (read.isInSync === true) return undefined;
+  const compared = await compareStoredRead(context, read.observation, await context.store.currentRevision());
+  const own = [
+    ...section.operations.map(({ path }) => path),
+    ...section.findings.filter(isAdoptedDrift).flatMap(placesOf),
+  ];
+  const isLacking = compared !== undefined && own.some(meets(compared.operations.map(placeOf)));
+  return isLacking ? { kind: "lost", isPrevious: false } : undefined;
+}
+
 async function recordLoss(context: ServerContext, plan: string, device: string, when: string): Promise<void> {
   const { name } = await context.device(device);
   const message = `it has lost the change ${when}. To send it again, run: tenure plan create --device ${name} --direction enforce`;
   await recordFact(context.store, deviceOfPlan(plan, device), "Lost", message);
 }
 
-async function recordDrop(context: ServerContext, plan: string, device: string): Promise<void> {
+async function recordDrop(context: ServerContext, plan: string, device: string, why: string): Promise<void> {
   const { store } = context;
   const { name } = await context.device(device);
   const change = (await store.plan(plan))?.plan.step?.procedure ?? plan;
-  await recordFact(store, change, "WriteDropped", `${name} did not keep it, and desired state no longer has it`);
+  await recordFact(store, change, "WriteDropped", `${name} ${why}`);
   for (const type of ["Lost", "Unsaved"] as const) await endFact(store, deviceOfPlan(plan, device), type);
 }

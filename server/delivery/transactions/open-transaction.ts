@@ -44,6 +44,7 @@ export function participantOf(progress: DeviceProgress): Participant {
     commitClass,
     operations,
     health,
+    ...(progress.savesOnly && { savesOnly: true as const }),
     ...(stateTiming && {
       stateTiming,
       checksState: stateReport?.checked,
@@ -128,7 +129,7 @@ async function openTransaction(
       operations,
       reference,
       commitClass,
-      ...(savesOnly && { savesOnly: targets.length === 1 ? "alone" : "with-others" }),
+      ...(savesOnly && { savesOnly }),
       ...(checks && { health: longestTiming(checks) }),
       ...(baseline !== undefined && { baseline }),
       state: "intended",

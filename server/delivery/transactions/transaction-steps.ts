@@ -60,7 +60,7 @@ export function transactionSteps(
     },
 
     async deviceToSave({ device, mode }) {
-      if (mode === "retry" && (await unsavedState(store, device))?.hasFailed !== true) return undefined;
+      if (mode !== "once" && (await unsavedState(store, device))?.hasFailed !== true) return undefined;
       const record = await context.device(device);
       const refusal =
         record.state === "managed" ? await quarantineOf(store, device) : `${record.name} is ${record.state}`;

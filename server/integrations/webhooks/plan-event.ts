@@ -3,7 +3,7 @@ import type { AuditEntry } from "../../../contract/api/identity/views.ts";
 import type { WebhookEvent, WebhookEventType } from "../../../contract/api/system/webhooks.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { clipped, counted } from "../../../plan/text/value-text.ts";
-import { PLAN_SAVED } from "../../inventory/transactions/save-state.ts";
+import { PLAN_SAVED, PLAN_SAVE_WAIVED } from "../../inventory/transactions/save-state.ts";
 import type { PlanNews } from "./plan-news.ts";
 
 export const NEEDS_APPROVAL = "change.needs-approval";
@@ -24,6 +24,7 @@ const TYPES: Readonly<Record<string, WebhookEventType>> = {
   "plan.waiting": "plan.waiting",
   "plan.applied": "plan.applied",
   [PLAN_SAVED]: "plan.applied",
+  [PLAN_SAVE_WAIVED]: "plan.applied",
   "plan.missed": "plan.failed",
   "plan.spoiled": "plan.spoiled",
   "plan.overdue": "plan.overdue",
@@ -40,7 +41,7 @@ export function planEventType({ action, result, record }: AuditEntry): WebhookEv
   if (action === NEEDS_APPROVAL) return "plan.waiting";
   if (action === NEEDS_ATTENTION) return "plan.spoiled";
   if (action === DROPPED) return "plan.failed";
-  if (record === undefined && action !== PLAN_SAVED) return undefined;
+  if (record === undefined && action !== PLAN_SAVED && action !== PLAN_SAVE_WAIVED) return undefined;
   return TYPES[action] ?? (result === "failed" ? "plan.failed" : undefined);
 }
 

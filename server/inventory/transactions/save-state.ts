@@ -14,12 +14,15 @@ import { plansWithFact, writeFacts } from "../../../graph/plans/write-facts.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { OpenDevice } from "../../../graph/transactions/transaction-journal.ts";
 import { isSaveWaived } from "../../../plan/device/profile/write-rules.ts";
+import { UnknownProfileError } from "../../base/profile-of.ts";
 import type { ServerContext } from "../server-context.ts";
 import { clearCondition, setCondition } from "./device-conditions.ts";
 import { mayKeepWrite, outcomeOf } from "./device-progress.ts";
 
 /** The audit action for a plan whose last device was saved after the plan had ended. */
 export const PLAN_SAVED = "plan.saved";
+/** The same, if a user has stated that this device need not be saved. */
+export const PLAN_SAVE_WAIVED = "plan.save-waived";
 
 const NOT_SAVED = "NotSaved";
 const UNFINISHED = "Unfinished";
@@ -35,7 +38,7 @@ const SAVE_REASONS = {
 
 async function recordSaving(store: GraphStore, device: string, result: SaveResult): Promise<void> {
   if (result.kind === "saved") {
-    await endUnsavedWrites(store, device);
+    await endUnsavedWrites(store, device, PLAN_SAVED);
     await clearCondition(store, device, {
       type: NOT_SAVED,
       reason: "Saved",
@@ -50,17 +53,19 @@ async function recordSaving(store: GraphStore, device: string, result: SaveResul
     });
 }
 
-/** A save covers every earlier write to the device. One that it no longer holds stays `Lost`. */
-async function endUnsavedWrites(store: GraphStore, device: string): Promise<void> {
+/** A save covers every earlier write to the device. One that is `Lost` was not saved, and may come back unsaved. */
+async function endUnsavedWrites(store: GraphStore, device: string, action: string): Promise<void> {
+  const uncovered = action === PLAN_SAVED ? await plansWithFact(store, "Lost", device) : [];
   for (const plan of await plansWithFact(store, "Unsaved", device)) {
+    if (uncovered.includes(plan)) continue;
     await endFact(store, deviceOfPlan(plan, device), "Unsaved");
-    await announceIfSaved(store, plan);
+    await announceIfSaved(store, plan, action);
     const procedure = (await store.plan(plan))?.plan.step?.procedure;
-    if (procedure !== undefined) await announceIfSaved(store, procedure);
+    if (procedure !== undefined) await announceIfSaved(store, procedure, action);
   }
 }
 
-async function announceIfSaved(store: GraphStore, plan: string): Promise<void> {
+async function announceIfSaved(store: GraphStore, plan: string, action: string): Promise<void> {
   const index = await store.planIndex();
   const risks = [...(await writeFacts(store, "Unsaved")), ...(await writeFacts(store, "Lost"))];
   if (risks.some((each) => each.plan === plan || index.get(each.plan)?.plan.step?.procedure === plan)) return;
@@ -68,23 +73,36 @@ async function announceIfSaved(store: GraphStore, plan: string): Promise<void> {
     (await store.plan(plan))?.state === PlanState.applied &&
     (await factOf(store, plan, "WriteDropped")) === undefined
   )
-    await store.audit.record({ action: PLAN_SAVED, result: "ok", subject: plan });
+    await store.audit.record({ action, result: "ok", subject: plan });
 }
 
 /** For a change that another plan may have brought to the device: it is unsaved for as long as that plan is. */
 export async function inheritUnsaved(store: GraphStore, plan: string, device: string): Promise<void> {
-  const unsaved = (await writeFacts(store, "Unsaved")).find((each) => each.device === device);
+  const lost = await plansWithFact(store, "Lost", device);
+  const unsaved = (await writeFacts(store, "Unsaved")).find(
+    (each) => each.device === device && !lost.includes(each.plan),
+  );
   if (unsaved !== undefined) await recordFact(store, deviceOfPlan(plan, device), "Unsaved", unsaved.message);
 }
 
 /** True if a user has stated that the device need not be saved. No write to it counts as unsaved then. */
 export async function endWaivedSaves(context: ServerContext, device: string): Promise<boolean> {
   const { store } = context;
-  const record = await context.device(device);
-  if (!isSaveWaived(record.save, context.profileOf(record))) return false;
-  await endUnsavedWrites(store, device);
+  if (!(await needsNoSave(context, device))) return false;
+  await endUnsavedWrites(store, device, PLAN_SAVE_WAIVED);
   await clearCondition(store, device, { type: NOT_SAVED, reason: "NotNeeded", message: "it need not be saved" });
   return true;
+}
+
+/** A missing profile waives nothing, and must not keep a transaction from releasing its locks. */
+async function needsNoSave(context: ServerContext, device: string): Promise<boolean> {
+  const record = await context.device(device);
+  try {
+    return isSaveWaived(record.save, context.profileOf(record));
+  } catch (error) {
+    if (error instanceof UnknownProfileError) return record.save === false;
+    throw error;
+  }
 }
 
 /** Records the result of a transaction's save, or that it left a write on the device and never came to save it. */
@@ -93,7 +111,8 @@ export async function recordSaveState(
   { record: header, progress }: OpenDevice,
   { isWaived = false }: { readonly isWaived?: boolean } = {},
 ): Promise<void> {
-  const { device, state, saving, savesByCommit, reference } = progress;
+  const { device, state, savesByCommit, reference } = progress;
+  const saving = progress.saving ?? dueSave(progress);
   await recordLostSavers(store, progress);
   if (isWaived) return;
   if (saving !== undefined && outcomeOf(header, progress).kind === "applied") {
@@ -112,6 +131,13 @@ export async function recordSaveState(
   await store.transactions.update(header.transaction, { devices: { [device]: { markedUnsaved: true } } });
   const message = `not saved: what transaction ${header.transaction} wrote may not survive a reboot. To keep it, run: tenure device save ${reference.name}`;
   await setCondition(store, device, { type: NOT_SAVED, status: "true", reason: UNFINISHED, message });
+}
+
+/** A device that had the change already counts as failed until the workflow has saved it. */
+function dueSave({ savesOnly, savesByCommit, reference }: OpenDevice["progress"]): SaveResult | undefined {
+  if (savesOnly === undefined || savesByCommit === true) return undefined;
+  const message = `not saved: the change was made on the device out of band, and a reboot may lose it. Run: tenure device save ${reference.name}`;
+  return { kind: "failed", message };
 }
 
 /** Undefined if all of Tenure's writes to the device are saved. `hasFailed`: another attempt may succeed. */

@@ -90,7 +90,7 @@ export function reportOf(product: Product, { whole, late }: ChangePlans, view: S
     isSaveWithheld:
       status === "needs-attention"
         ? /drift that nobody approved|before it was saved/u.test(reason)
-        : status === "cancelled" && reason.includes("did not keep it"),
+        : status === "cancelled" && reason.includes("desired state no longer ha"),
     isListed: [...openPlans, ...pendingPlans, ...failedPlans, ...owed, ...spoiled].some(isOwn),
     missingWorkflows: workflowsOf(id, status, [...whole, ...late]).filter((each) => !product.hasRunningWorkflow(each)),
     owed: owed.filter(isOwn),
