@@ -43,9 +43,11 @@ export function foreignProtocols(rules: readonly PolicyRule[], isExpected: (prot
   return [...new Set(accepted)].filter((protocol) => !isExpected(protocol));
 }
 
-/** The deciding rule accepts without a condition, and none before it rejects by protocol. */
+/** The deciding rule accepts without a condition, and none before it rejects a protocol other than BGP. */
 export function acceptsWholeTable(rules: readonly PolicyRule[]): boolean {
-  const deciding = rules.find((rule) => isFinal(rule) || (rule.action === "reject" && rule.protocols.length > 0));
+  const rejectsOthers = ({ action, protocols }: PolicyRule): boolean =>
+    action === "reject" && protocols.some((protocol) => !protocol.startsWith("bgp"));
+  const deciding = rules.find((rule) => isFinal(rule) || rejectsOthers(rule));
   return deciding?.action === "accept";
 }
 

@@ -38,7 +38,9 @@ export function keptPolicies(
     const placed = chain.flatMap((name) => (name === next ? [policy, name] : name));
     const result = [...new Set([...placed, policy])].filter((name) => name === policy || kept.includes(name));
     const outcome = "and the first policy that accepts or rejects a route decides";
-    const isUnrequested = exclusive === undefined && !chain.includes(policy);
+    // An override that took the policy away stays until a repair, so the put does not add it.
+    const isAdded = !chain.includes(policy) && (request.isRepair === true || previous?.[field] !== policy);
+    const isUnrequested = exclusive === undefined && isAdded;
     root.deviates(field);
     root.warn(
       field,

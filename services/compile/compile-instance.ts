@@ -17,7 +17,7 @@ import { RoundRunner } from "./rounds.ts";
 import { atRule, ruleProblem, withInvalidValue } from "./rule-problem.ts";
 import type { CompileTarget, Yield } from "./yield.ts";
 import type { DefinitionDocument, InstanceDocument, Rule } from "../documents/document-types.ts";
-import { claimScopes, claimYields } from "../exclusive/rule-claims.ts";
+import { claimScopes, claimYields, computesEntries } from "../exclusive/rule-claims.ts";
 import { withKeyYields } from "./key-yields.ts";
 import type { Steps } from "../../model/steps.ts";
 import { linesYields } from "../lines/line-yields.ts";
@@ -106,10 +106,11 @@ function* ruleClaims(
   const { rule, rounds } = compiled;
   const { runner, target, budget } = compilation;
   if (rule.exclusive !== true || rule.lines !== undefined) return;
+  const isComputed = computesEntries(compiled);
   const claims = (template: NodePlace, scope: Scope): Result<readonly Yield[]> => {
     const path = filledPath(compiled, listPath(template.path), scope, compilation);
     if (path.kind === "error") return path;
-    return claimYields({ ...template, path: path.value }, yieldContext(rule, compilation), rule);
+    return claimYields({ ...template, path: path.value }, yieldContext(rule, compilation), isComputed);
   };
   let place: Result<NodePlace> | undefined;
   for (const scope of claimScopes(compiled, runner, budget)) {

@@ -10,14 +10,12 @@ import { namesAt, outerScopes } from "../compile/outer-scopes.ts";
 import type { RoundRunner } from "../compile/rounds.ts";
 import { ruleProblem } from "../compile/rule-problem.ts";
 import type { Yield } from "../compile/yield.ts";
-import type { Rule } from "../documents/document-types.ts";
 
 /** `place` is a whole list or leaf-list, or a container, which stands for the lists below it outside list entries. */
-export function claimYields(place: NodePlace, context: YieldContext, rule: Rule): Result<readonly Yield[]> {
+export function claimYields(place: NodePlace, context: YieldContext, isComputed: boolean): Result<readonly Yield[]> {
   const writable = absentYield(place, context);
   if (writable.kind === "error") return writable;
   const lists = listsAt(place, context.target.schema);
-  const isComputed = rule.for.length > 0 || (rule.value !== undefined && hasExpression(rule.value.data));
   const claim = { absent: true, exclusive: {}, ...(isComputed && { isComputed }) } as const;
   if (lists.length > 0) return ok(lists.map((list) => ({ ...bareYield(list, context.base), ...claim })));
   const message = `exclusive needs a list or leaf-list, but ${place.schema.schemaPath} is none and contains none`;
@@ -29,6 +27,12 @@ export function claimYields(place: NodePlace, context: YieldContext, rule: Rule)
       "the path of a list or of its entry, with the rest as value",
     ),
   ]);
+}
+
+/** Whether the entries depend on the input. A loop that only selects the list does not count. */
+export function computesEntries(compiled: CompiledRule): boolean {
+  const { value } = compiled.rule;
+  return entryLoopIndex(compiled) >= 0 || (value !== undefined && hasExpression(value.data));
 }
 
 function hasExpression(data: PositionedValue): boolean {
@@ -57,12 +61,17 @@ export function* claimScopes(
   runner: RoundRunner,
   budget: CompileBudget,
 ): Generator<Result<Scope> | undefined> {
-  const { rule, rounds } = compiled;
+  const { rounds } = compiled;
+  const depth = entryLoopIndex(compiled);
+  yield* depth < 0 ? runner.scopes(rounds) : outerScopes(rounds, depth, runner, budget);
+}
+
+/** The first loop that the path of the list does not need, or -1. */
+function entryLoopIndex({ rule, rounds }: CompiledRule): number {
   const keys = outerKeys(rule.path);
-  const depth = rounds.loops.findIndex((_, index) =>
+  return rounds.loops.findIndex((_, index) =>
     keys.every((key) => readTemplate(key, rule.pathPosition, namesAt(rounds, index)).kind === "ok"),
   );
-  yield* depth < 0 ? runner.scopes(rounds) : outerScopes(rounds, depth, runner, budget);
 }
 
 /** The quoted key values of a path before its last step. */

@@ -47,7 +47,7 @@ export function emptiedListErrors(
     refusal(
       by,
       `on ${draft.base.name}: an exclusive rule of ${by.service} gives no entry, and would empty ${pathWords(link.path)}`,
-      "check its parameters and variables. To allow an empty list, add a rule with its path, value: [] and exclusive: true",
+      "check its parameters and variables. To allow an empty list, add a rule with its path, the loops that this path needs, value: [] and exclusive: true",
     ),
   ];
 }

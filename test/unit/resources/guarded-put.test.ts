@@ -1,5 +1,6 @@
 /** What the put of a user's documents refuses until they ask for it: a peer without policies, a wait, and harmful effects. */
 import { describe, expect, test } from "vitest";
+import { acceptsWholeTable } from "../../../resources/mapping/export-guard.ts";
 import { cliLab } from "../../support/resources/cli-lab.ts";
 import { emptyLab, importedLab } from "../../support/resources/imported.ts";
 import { type ResourceLab, resource } from "../../support/resources/lab.ts";
@@ -95,6 +96,18 @@ describe("a policy for a peer that has another", () => {
     expect(await refusals(lab, strict())).toBe("");
   });
 
+  test("is refused only in a repair if an override replaced it", async () => {
+    const lab = await withOpenPeer();
+    const overridden = lab.fork();
+    const described = (description: string) => peer({ importPolicy: "edge", description });
+    await lab.put([described("a")]);
+    await overridden.put([peer({ importPolicy: "strict", description: "a" }, { exclusive: true })]);
+    lab.acceptDrift(overridden);
+    expect([await refusals(lab, described("a")), await refusals(lab, described("b"))]).toEqual(["", ""]);
+    lab.repair = true;
+    expect(await refusals(lab, described("a"))).toMatch(/^unrequested-effect /u);
+  });
+
   test("may replace the one that the document named", async () => {
     const lab = await withOpenPeer();
     await lab.put([peer({ importPolicy: "edge" })]);
@@ -146,8 +159,30 @@ describe("an exclusive list", () => {
     },
   );
 
+  test("below a looped entry is emptied by a rule with the same loop", async () => {
+    const members = {
+      path: "/configuration/system/login/class[name='${name}']/permissions",
+      for: 'name in ["ops"]',
+      exclusive: true,
+    };
+    const computed = { ...members, value: "${params.servers}" };
+    const lab = await withServer();
+    await lab.put(template(["view"], computed));
+    expect(await refusals(lab, ...template([], computed))).toMatch(/^unrequested-effect .*would empty/u);
+    expect(await refusals(lab, ...template([], computed, { ...members, value: [] }))).toBe("");
+  });
+
   test("may stay empty", async () => {
     const lab = Object.assign(await emptyLab("junos"), { isGuarded: true });
     expect(await refusals(lab, ...template([], loop))).toBe("");
   });
+});
+
+test("a policy that rejects only BGP routes before it accepts exports the whole table", () => {
+  const rejecting = (protocol: string): boolean =>
+    acceptsWholeTable([
+      { protocols: [protocol], matchesAll: false, action: "reject" },
+      { protocols: [], matchesAll: true, action: "accept" },
+    ]);
+  expect([rejecting("bgp"), rejecting("ospf")]).toEqual([true, false]);
 });
