@@ -13,6 +13,8 @@ import type { PlannedChange } from "./plan-checks.ts";
 /** On EOS, a limit of 0 is none. */
 const LIMIT = /(?<!no )neighbor (?<peer>\S+) maximum-(?:prefix|routes) (?<most>[1-9]\d*)(?!.*warning-only)/u;
 const SHARED_GATEWAY = /^(?:vrrp|standby|glbp|hsrp|ip(?:v6)? (?:virtual-router|address virtual)) /u;
+/** The routing protocols that `runsIgp` does not know. */
+const OTHER_IGP = /^(?:(?:ipv6 ospf6?|ospfv3) (?:\S+ )*area|ip(?:v6)? (?:router )?eigrp) /u;
 const UNFILTERED_SOURCE = /^redistribute (static|bgp|isis|rip|eigrp)\b(?!.* route-map )/u;
 
 export function prefixLimits(settings: readonly Setting[]): readonly PrefixLimit[] {
@@ -50,7 +52,9 @@ export function keptSubnets({ after, profile }: PlannedChange): ReadonlySet<stri
 export function newSubnets(change: PlannedChange, touched: readonly string[]): Removals["subnets"] {
   if (touched.length === 0) return [];
   const { ports, peers, hidesVrfs } = readFacts(change.after, change.profile);
-  const had = keptSubnets({ ...change, after: change.before });
+  // A disabled port counts: it may be the standby for another router's.
+  const earlier = readFacts(change.before, change.profile).ports;
+  const had = new Set(earlier.flatMap(({ addresses }) => addresses.map(canonicalPrefix)));
   const hasPeer = (prefix: string, own: string): boolean =>
     peers.some(
       ({ address, port }) =>
@@ -67,7 +71,8 @@ export function newSubnets(change: PlannedChange, touched: readonly string[]): R
       return { port: port.name, prefix, vrf: port.vrf, hidesVrf: hidesVrfs };
     }),
   );
-  const shared = added.length === 0 ? [] : blocksOf(change.after).filter((block) => block.has(SHARED_GATEWAY));
+  if (added.length === 0) return [];
+  const shared = blocksOf(change.after).filter((block) => block.has(SHARED_GATEWAY) || block.has(OTHER_IGP));
   return added.filter(({ port }) => !shared.some(({ header }) => header === `interface ${port}`));
 }
 

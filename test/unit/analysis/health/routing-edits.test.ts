@@ -68,10 +68,16 @@ describe("a new subnet", () => {
     ["an anycast address", "ip address 10.255.1.53/32"],
     ["the second end of a link", "ip address 10.0.0.2/30"],
     ["on a port with OSPF", "ip address 192.0.2.66/26\n ip ospf area 0\nrouter ospf"],
+    ["on a port with OSPFv3", "ip address 192.0.2.66/26\n ipv6 ospf6 area 0"],
     ["that of a new peer", "ip address 192.0.2.66/26\nrouter bgp 64500\n neighbor 192.0.2.65 remote-as 64501"],
     ["behind a shared gateway", "ip address 192.0.2.66/26\n vrrp 1 ip 192.0.2.126"],
   ])("may be %s", ([, lines]) => {
     expect(adding(lines)).toEqual([]);
+  });
+
+  test("is not that of a port that is only enabled", () => {
+    const port = "interface lan\n ip address 192.0.2.66/26";
+    expect(refusals(planned(`${port}\n shutdown`, port), tables)).toEqual([]);
   });
 
   test("may move from another device of the plan", () => {
