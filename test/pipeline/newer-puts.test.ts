@@ -3,6 +3,8 @@ import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { SMALL_MODULES } from "../../bench/plan/small-modules.ts";
+import { lacksNewerPut } from "../../server/delivery/changes/newer-puts/lost-edits.ts";
+import { readSubmission } from "../../services/documents/documents.ts";
 import { DirectoryLab, ruled } from "../support/directory-lab.ts";
 import { type Site, mtuOn, startSite } from "../support/pipeline-site.ts";
 
@@ -108,6 +110,17 @@ test("a file that changes another field is refused until it has the newer put, o
   await lab.tenure(0, "pull", lab.path);
   await lab.put();
   expect(mtu()).toBe("3000");
+});
+
+test("without the last applied document, a pulled file has the newer put", () => {
+  const instance = (parameters: object) => {
+    const text = JSON.stringify({ kind: "service", name: "a", definition: "d", targets: ["r1"], parameters });
+    const read = readSubmission([{ name: "a.yaml", text }]);
+    return read.kind === "ok" ? read.value.instances[0]! : expect.unreachable();
+  };
+  const lacks = (parameters: object): boolean =>
+    lacksNewerPut({ applied: undefined, file: instance(parameters), stored: instance({ mtu: 3000 }) });
+  expect([lacks({ contact: "b" }), lacks({ contact: "b", mtu: 3000 })]).toEqual([true, false]);
 });
 
 test("a request for the directory keeps it, unless it asks for a repair", async () => {

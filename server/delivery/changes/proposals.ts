@@ -1,7 +1,7 @@
 /** Compiles and validates a submission, and stores the result as a proposal. */
 import type { GraphActivities } from "../../../contract/activities.ts";
 import type { CompiledProposal, ProposalRequest } from "../../../contract/activities/plan.ts";
-import type { ProposalDocument, WishDocument } from "../../../contract/documents.ts";
+import type { ProposalDocument, SubmissionDocument, WishDocument } from "../../../contract/documents.ts";
 import type { Submission } from "../../../contract/workflows.ts";
 import { FailureType } from "../../../contract/failure.ts";
 import { RefusedError } from "../../base/refused-error.ts";
@@ -128,8 +128,7 @@ async function compile(
         throw error instanceof RefusedError ? await redactedRefusal(context, document, error) : error;
       });
       const [silent] = unread;
-      // Such a request asked for nothing but this repair.
-      if (silent && document.repair === undefined && compiled.proposal.body.services.length === 0)
+      if (silent && asksOnlyRepair(document) && compiled.proposal.body.services.length === 0)
         throw new RefusedError(`${silent.name}: ${silent.message}`, [], FailureType.unreachable, {
           remedy: silent.remedy,
         });
@@ -242,4 +241,10 @@ function changesNothing(body: RevisionBody, state: DesiredState): boolean {
     removedDevices,
   ];
   return writes.every((list) => (list ?? []).length === 0);
+}
+
+/** A put of single files that changes no service asked for nothing but their repair. */
+function asksOnlyRepair({ repair, directories, refresh, allTargets }: SubmissionDocument): boolean {
+  const namesFiles = directories === undefined && refresh === undefined && allTargets !== true;
+  return repair === undefined || (namesFiles && repair !== false);
 }

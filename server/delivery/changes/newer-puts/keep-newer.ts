@@ -101,7 +101,7 @@ async function lostEdits(
   file: InstanceDocument,
   { service, filed, decision }: Extract<Standing, { readonly kind: "both" }>,
 ): Promise<readonly LostEdit[]> {
-  if (isRepaired(comparison, file.name)) return [];
+  if (asksRepair(comparison, file.name)) return [];
   const version = await unlessPruned(filedVersion(comparison.history, service, filed, comparison.deviceNames));
   const applied = version && (await unlessPruned(storedDocument(comparison, file, version)));
   const stored = await storedDocument(comparison, file, service);
@@ -135,8 +135,12 @@ async function comparisonFor(
   };
 }
 
-function isRepaired({ submission: { repair = true }, services }: Comparison, name: string): boolean {
-  return (typeof repair === "boolean" ? repair : repair.includes(name)) && services.get(name)?.paused !== true;
+function asksRepair({ submission: { repair = true } }: Comparison, name: string): boolean {
+  return typeof repair === "boolean" ? repair : repair.includes(name);
+}
+
+function isRepaired(comparison: Comparison, name: string): boolean {
+  return asksRepair(comparison, name) && comparison.services.get(name)?.paused !== true;
 }
 
 /** The repair of a service also restores the definitions that it uses. */

@@ -30,8 +30,7 @@ interface Documents {
 
 /** Whether a pull would edit the file. */
 export function lacksNewerPut({ applied, file, stored }: Documents): boolean {
-  if (applied === undefined) return true;
-  const versions = { base: dataOf(applied), file: dataOf(file), desired: dataOf(stored) };
+  const versions = { base: applied && dataOf(applied), file: dataOf(file), desired: dataOf(stored) };
   const merged = mergeData(versions, (conflict) => conflict.file);
   return !isSameData(merged, versions.file);
 }
