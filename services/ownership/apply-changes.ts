@@ -149,6 +149,8 @@ export interface Applied {
   readonly explanations: readonly Explanation[];
   /** By path, the service that last wrote it or ended its case. */
   readonly writers: ReadonlyMap<string, string>;
+  /** The services that leave all their nodes, or an object in use, on the device. */
+  readonly keeping?: readonly string[];
 }
 
 /** Rules 1, 2, 4, 5, 8. Releases what is no longer yielded only after everything new is asserted, so that nothing is deleted and created again. */
@@ -241,7 +243,7 @@ export function applyChanges(
   const endedLinks = ended.flatMap(({ links }) => links);
   const family = changes.map((change) => familyIn(draft, change, services.get(change.service))).find(Boolean);
   const warnings = [
-    ...outliving,
+    ...outliving.warnings,
     ...restoreErasedLines(draft, endedLinks, explain),
     ...followCopies(draft, family, explain),
   ];
@@ -261,7 +263,10 @@ export function applyChanges(
     ],
     changes,
   );
-  return { errors, warnings, explanations, writers };
+  const keepingAll = ended.flatMap(({ links, removal }) =>
+    removal === "keep" || removal === "released" ? ownedIn(links).map(({ service }) => service) : [],
+  );
+  return { errors, warnings, explanations, writers, keeping: [...keepingAll, ...outliving.keeping] };
 }
 
 /** Links that end, and what becomes of their nodes. */

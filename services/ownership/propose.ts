@@ -53,6 +53,8 @@ export interface Proposal {
   readonly repairOnly?: readonly DeviceId[];
   /** One for each of these devices. */
   readonly wishes: readonly DeviceWish[];
+  /** The services that leave all their nodes, or an object in use, on a device. */
+  readonly keeping?: readonly string[];
   /** Of parameters, resources, `onRemove: restore` and erased CLI lines. */
   readonly warnings?: readonly Diagnostic[];
 }
@@ -151,8 +153,10 @@ export function* proposeInSteps(
   if (differing.length > 0) return failure(differing);
   const repairOnly = read.flatMap(([id, { isRequested }]) => (isRequested || !repairs ? [] : id));
   const warnings = [...effective.flatMap((each) => (each.kind === "put" ? (each.warnings ?? []) : [])), ...findings];
+  const keeping = [...new Set([...applied.values()].flatMap((each) => each.keeping ?? []))];
   return ok({
     ...proposal,
+    ...(keeping.length > 0 && { keeping }),
     ...(repairOnly.length > 0 && { repairOnly }),
     ...(warnings.length > 0 && { warnings }),
   });

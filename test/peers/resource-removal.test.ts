@@ -1,5 +1,5 @@
 /** The default removal deletes what the service created, and leaves what existed before it. */
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { cliLab } from "../support/resources/cli-lab.ts";
 import { adopt, changedPaths, emptyLab, importedLab } from "../support/resources/imported.ts";
 import { type ResourceLab, resource } from "../support/resources/lab.ts";
@@ -188,7 +188,9 @@ describe.each(["junos", "openconfig", "iosxe"] as const)("%s: a VLAN that its se
     lab.remove("other");
     const removed = guarded(lab);
     await lab.put(site(41));
+    const accept = vi.spyOn(removed, "accept");
     removed.remove("site");
+    expect(accept.mock.lastCall?.[0].keeping).toEqual(["site"]);
     expect([vlans(lab), vlans(removed)]).toEqual([[40, 41], [40]]);
     expect(removed.warnings).toContainEqual(expect.stringMatching(/^VLAN 40 stays with its settings, because/u));
   });

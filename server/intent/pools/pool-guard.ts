@@ -36,7 +36,7 @@ export async function withPoolBasis(context: CacheContext, compiled: CompiledSub
   const pools = await storedPools(store, definitions.values());
   const errors = [
     ...(await poolErrors(basis, pools, [...all.services.values(), ...body.services])),
-    ...keptValueErrors(basis, pools, all.services, proposal.explanations),
+    ...keptValueErrors(basis, pools, all.services, proposal.keeping),
   ];
   const refused = errors.length > 0 ? errors : (await reservationErrors(store, basis)).map(({ error }) => error);
   if (refused.length > 0) throw refusal(refused);

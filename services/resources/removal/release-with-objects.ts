@@ -32,12 +32,19 @@ export interface Release {
   readonly spared: ReadonlySet<string>;
 }
 
-/** Like `release`. Gives a warning for each object that outlives its document. */
+export interface Outliving {
+  /** One for each object that outlives its document. */
+  readonly warnings: readonly Diagnostic[];
+  /** The services that leave an object with its settings. */
+  readonly keeping: readonly string[];
+}
+
+/** Like `release`. */
 export function releaseWithObjects(
   draft: DeviceDraft,
   { changes, services, access, spared, links: ended }: Release,
   explain: Explanation[],
-): readonly Diagnostic[] {
+): Outliving {
   const links = ended.filter(({ path }) => !spared.has(path));
   const { objects: leaving, ports } = leavingObjects(draft, changes, services);
   const family = (leaving[0] ?? ports[0])?.change.resources.family;
@@ -50,10 +57,11 @@ export function releaseWithObjects(
   if (family !== undefined && retired.length > 0) deleteUnits(draft, retired, { family, spared }, explain);
   const settled = new Set(asked.map(objectKey));
   const others = leaving.filter((each) => isPhysicalPort(each) || !settled.has(objectKey(each)));
-  return [
+  const warnings = [
     ...[...staying].map(([object, reason]) => stayWarning(draft, object, reason)),
     ...(family === undefined ? [] : remainderWarnings(draft, family, others, explain)),
   ];
+  return { warnings, keeping: [...staying.keys()].map(({ service }) => service) };
 }
 
 /** For the adopted objects that lose only some nodes. An object that is owned, or listed as kept, needs no warning. */

@@ -351,11 +351,23 @@ test("a service is released only once its pool sees the value that stays on the 
   const release = () => lab.submit({ kind: "remove", service: "a", keep: true });
   const text = documents(pool(10, 19), portDefinition(), customer("a", ["r1"]));
   await lab.record({ files: [{ name: "s.yaml", text }], isGuarded: true });
-  expect(await errors(release())).toEqual([expect.stringContaining("service a would leave 10 on its devices")]);
+  expect(await errors(release())).toEqual([expect.stringContaining("service a may leave 10 on its devices")]);
   await put({ ...pool(10, 19), inUse: [NUMBER_PATH] });
   await lab.commit(await release());
   await put(customer("b", ["r2"]));
   expect(await held()).toEqual({ b: "11" });
+});
+
+test("a shared node that another removal kept does not refuse an ordinary removal", async () => {
+  const host = { path: "/lab:system/hostname", value: "shared" };
+  const own = { path: `/lab:ports/port[name='\${allocate("ids")}']/mtu`, value: 1500 };
+  const definition = { ...portDefinition(), rules: [own, host] };
+  const other = { kind: "definition", name: "host", version: "1", rules: [host] };
+  const text = documents(pool(10, 19), definition, other, customer("a"), { ...customer("h"), definition: "host" });
+  await lab.record({ files: [{ name: "s.yaml", text }], isGuarded: true });
+  await lab.commit(await lab.submit({ kind: "remove", service: "h", keep: true }));
+  await remove("a");
+  expect(await held()).toEqual({});
 });
 
 test("a rollback restores values, but not one that another service keeps", async () => {
