@@ -159,6 +159,19 @@ describe("an exclusive list", () => {
     },
   );
 
+  test("below a looped entry is emptied by a rule with the same loop", async () => {
+    const members = {
+      path: "/configuration/system/login/class[name='${name}']/apply-groups",
+      for: 'name in ["ops"]',
+      exclusive: true,
+    };
+    const computed = { ...members, value: "${params.servers}" };
+    const lab = await withServer();
+    await lab.put(template(["view"], computed));
+    expect(await refusals(lab, ...template([], computed))).toMatch(/^unrequested-effect .*would empty/u);
+    expect(await refusals(lab, ...template([], computed, { ...members, value: [] }))).toBe("");
+  });
+
   test("may stay empty", async () => {
     const lab = Object.assign(await emptyLab("junos"), { isGuarded: true });
     expect(await refusals(lab, ...template([], loop))).toBe("");
