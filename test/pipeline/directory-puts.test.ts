@@ -33,9 +33,10 @@ describe("drift and dead devices", () => {
     const without = await lab.put("--repair");
     expect(Object.keys(without.header.sections)).toEqual(["a1"]);
     expect(without.text).toContain("Warning: service a-two is not repaired on a2, which could not be read.");
-    expect(await lab.tenure(1, "service", "put", `${lab.path}/two.yaml`)).toContain("not reachable");
-    for (const option of ["--repair", "--all-targets"])
-      expect((await lab.plan("service", "put", `${lab.path}/two.yaml`, option)).text).toContain("not repaired on a2");
+    const putTwo = ["service", "put", `${lab.path}/two.yaml`];
+    expect(await lab.tenure(1, ...putTwo)).toContain("not reachable");
+    expect(await lab.tenure(1, ...putTwo, "--repair")).toContain("not reachable");
+    expect((await lab.plan(...putTwo, "--all-targets")).text).toContain("not repaired on a2");
 
     await drifted.setNetwork("reachable");
     await lab.write("one.yaml", ...ruled("a-one", ["a1"], [contact("w")]));

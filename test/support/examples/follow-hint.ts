@@ -9,8 +9,8 @@ import { type Caller, guardApi } from "./guarded-api.ts";
 import { type Hint, hasBlank } from "./hints.ts";
 import type { Lab } from "./lab.ts";
 
-/** These would start a server or change files, which no guard of the API can prevent. */
-const LOCAL = /^tenure (?:up|login|logout|init|pull)\b| --out /u;
+/** These would start a server or use files, which no guard of the API can prevent. */
+const LOCAL = /^tenure (?:up|login|logout|init|pull|admin secrets export-key)\b| --out /u;
 
 /** Why the hint does not work as printed. Empty if it does. */
 export async function followHint(lab: Lab, hint: Hint): Promise<readonly string[]> {

@@ -10,7 +10,7 @@ import { PLANTED, leaks, readPlaces } from "../secret-search.ts";
 
 /** Every secret that a page itself uses ends with it. */
 const OF_PAGES = "-for-the-lab";
-const SHELL_SECRETS = `snmp-server community ${PLANTED}community ro\n`;
+const SHELL_SECRETS = `snmp-server community a-${PLANTED}community ro\n`;
 /** The models of the example network have no leaf for a secret. */
 const BANNER = `<system xmlns="urn:tenure:lab:openconfig-system">
   <config><motd-banner>see ftp://ops:${PLANTED}banner@example.net</motd-banner></config></system>`;
