@@ -10,7 +10,7 @@ import { type ApprovalPolicy, onePersonPolicy } from "../../../plan/approval/app
 import type { ImpactClass } from "../../../plan/operation.ts";
 import { planSection, sectionDocument } from "../../../plan/documents/plan-document.ts";
 import { parseHeaderDocument } from "../../../plan/documents/read-document.ts";
-import { ProviderRegistry } from "../../../providers/registry.ts";
+import { createRegistry } from "../../../worker/providers.ts";
 import { deviceRecord, testFolder } from "../../support/graph-bodies.ts";
 import { valueOf } from "../../support/results.ts";
 import { serverContext } from "../../../server/inventory/server-context.ts";
@@ -46,7 +46,7 @@ class Owner {
     work: (activities: ReturnType<typeof createGraphActivities>) => Promise<T>,
   ): Promise<T> {
     const activities = createGraphActivities(
-      serverContext({ store: this.store, registry: new ProviderRegistry(), approval }),
+      serverContext({ store: this.store, registry: createRegistry(), approval }),
     );
     return new MockActivityEnvironment().run(() => work(activities));
   }
