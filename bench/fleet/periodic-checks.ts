@@ -10,6 +10,8 @@ import type { FleetLab } from "./lab.ts";
 
 /** Slow enough that each round ends before the next starts. */
 const DEVICES_PER_SECOND = 3;
+/** One cycle of Temporal's long polls. */
+const IDLE_MS = 60_000;
 
 export async function periodicCheckFigures(lab: FleetLab): Promise<readonly Figure[]> {
   const { length } = lab.devices;
@@ -17,7 +19,7 @@ export async function periodicCheckFigures(lab: FleetLab): Promise<readonly Figu
   await lab.importAll();
   await restartWith(lab, "off");
   const check = await lab.timedServer("drift", () => lab.tenure("drift", "--all"));
-  const idle = await lab.timedServer("idle", () => pause(1000 * seconds));
+  const idle = await lab.timedServer("idle", () => pause(IDLE_MS));
   const twoRounds = (2 * seconds) / ROUNDS;
   const alone = await approvalSeconds(lab, twoRounds);
   await restartWith(lab, `${String(seconds)}s`);

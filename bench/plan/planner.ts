@@ -104,7 +104,7 @@ export async function createPlanner(
 function providerOf(treeOf: (schema: Schema) => DataTree): Provider {
   const connection: DeviceConnection & ReadConfig & WriteConfig = {
     target: "bench",
-    address: undefined,
+    address: "127.0.0.1",
     announcement: [],
     readConfig: (schema) =>
       Promise.resolve({
