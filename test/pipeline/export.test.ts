@@ -299,7 +299,7 @@ test("an agent reads a device whose secrets are guessed only once the guess is a
   const firewall = await added("guessed", "ntp server 192.0.2.1", "--profile cli-generic");
   await added("known", "ntp server 192.0.2.1");
   gainLine(firewall.device.running, "ntp server 192.0.2.4");
-  const { plan } = await cli.plan("plan create --device guessed --direction accept");
+  const { plan, digest } = await cli.plan("plan create --device guessed --direction accept");
   const agent = createApiClient({ dataFolder: site.folder, agent: "helper", environment: {} });
   const reads = [
     () => agent.call("GET /v1/devices/:device/running/config", { params: { device: "guessed" } }),
@@ -308,7 +308,14 @@ test("an agent reads a device whose secrets are guessed only once the guess is a
     () => agent.call("GET /v1/compliance", { query: { selector: "gue*" } }),
   ];
   const query = () => agent.call("GET /v1/query", { query: { selector: "guessed", kind: "NTP" } });
-  for (const read of [...reads, query]) await expect(read()).rejects.toThrow(/an agent cannot read .*guessed/u);
+  const unselected = [
+    () => agent.call("GET /v1/diff", { query: { from: 1, to: 2 } }),
+    () => agent.text("GET /v1/documents/:digest", { params: { digest } }),
+    () => agent.call("GET /v1/runs/:kind/:id", { params: { kind: "drift", id: "any" }, query: {} }),
+    () => agent.call("GET /v1/discoveries/:findings", { params: { findings: digest } }),
+  ];
+  for (const read of [...reads, query, ...unselected])
+    await expect(read()).rejects.toThrow(/an agent cannot read .*guessed/u);
   await agent.call("GET /v1/search", { query: { text: "ntp", devices: "known" } });
   await cli.ok(`export ${join(site.folder, "accepted")} --running --devices guessed --accept-guessed-secrets guessed`);
   for (const read of reads) await read();

@@ -57,6 +57,11 @@ export async function requireAcceptedSelection(
   await requireAccepted(context, devices);
 }
 
+/** Error: 403. */
+export async function requireAcceptedEverywhere(context: ServerContext): Promise<void> {
+  await requireAccepted(context, await context.store.everyDevice());
+}
+
 async function requireAccepted(context: ServerContext, devices: readonly DeviceRecord[]): Promise<void> {
   const { store } = context;
   const names: string[] = [];
