@@ -286,6 +286,17 @@ test("a pull request that needs the held change waits, and one that reverts it e
   expect(mtuOn(r1)).toBe("2000");
 });
 
+test("a pull request that alters a withdrawn commit fails before its merge, until the hold is lifted", async () => {
+  const { r1, json, open, submit } = await lab();
+  const held = await submit(mtu("uplink", 9000), windowAt(3));
+  await json("bob", "plan", "withdraw", held.plan);
+  const correction = await open(mtu("uplink", 9100));
+  await correction.shows("plan", "failure", `plan ${held.plan}`);
+  await json("bob", "plan", "lift", held.plan);
+  await correction.shows("plan", "success");
+  expect(mtuOn(r1)).toBeUndefined();
+});
+
 test("a pull request that removes a service waits for the held one that takes over its node", async () => {
   const { r1, submit } = await lab();
   await submit(mtu("old", 2000));

@@ -2,12 +2,12 @@
 import type { CiPlanRequest } from "../../../contract/api/ci/requests.ts";
 import { shortCommit } from "../../../contract/commit.ts";
 import type { PullRequest } from "../../base/forges/forge.ts";
-import { previewBlockers } from "../../delivery/plans/known-blockers.ts";
 import { reviewOf } from "../../delivery/plans/plan-review.ts";
 import { unlessPruned } from "../../base/stored/stored-plan.ts";
 import { conflict } from "../../base/request-error.ts";
 import type { CiContext } from "./ci-context.ts";
 import type { CiJob } from "./ci-log.ts";
+import { draftBlockers } from "./previews/draft-blockers.ts";
 import { type Draft, readDraft, shownPreviews } from "./previews/draft.ts";
 import { outdatedBecause } from "./previews/outdated.ts";
 import { type Status, publish } from "./publish.ts";
@@ -34,7 +34,7 @@ export async function groupCheckout(
 export async function reportMergeGroup(context: CiContext, job: CiJob): Promise<Partial<CiJob>> {
   const { result } = job;
   const draft = await readDraft(context, job);
-  const blockedBy = draft?.isEmpty === false ? await previewBlockers(context, { sections: draft.sections }) : [];
+  const blockedBy = draft === undefined ? [] : await draftBlockers(context, draft);
   const blockers = reasonMessages(blockedBy);
   const statuses = draft
     ? await groupStatuses(context, draft, blockers)

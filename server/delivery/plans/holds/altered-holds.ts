@@ -2,15 +2,17 @@
 import { type PutCommit, commitText } from "../../../../contract/commit.ts";
 import type { PlanView } from "../../../../graph/reads.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
+import type { Condition } from "../../../../plan/approval/approval-window.ts";
 import type { Reason } from "../../../../plan/review/reason.ts";
 import { documentLabel } from "../../../../plan/review/services/document-label.ts";
 import type { CacheContext } from "../../../base/caches.ts";
 import { descendsFrom } from "../../../base/stored/origins.ts";
 import { planSubject } from "../../../base/stored/plan-subject.ts";
+import { unlessPruned } from "../../../base/stored/stored-plan.ts";
 import type { ZoneContext } from "../../../inventory/server-context.ts";
 import { proposalFootprint } from "../../commits/separate/footprint.ts";
 import { isOutstanding } from "../../commits/separate/separate-commits.ts";
-import { type Hold, approvedHold, holdText, isHandedOn, isReleased } from "./holds.ts";
+import { type Hold, approvedHold, holdText, isHandedOn, isReleased, takesOver, unmetHolds } from "./holds.ts";
 
 export async function alteredByPlan(
   context: CacheContext & ZoneContext,
@@ -23,8 +25,31 @@ export async function alteredByPlan(
   return alteredByProposal(context, hold, plan.proposal);
 }
 
+/** A commit that has no plan yet. */
+interface ProposedCommit {
+  readonly proposal: string | undefined;
+  readonly ancestors: readonly string[];
+  /** Its plan will be approved with it. */
+  readonly condition: Condition | undefined;
+}
+
+/** What `alteredByPlan` will say about the commit's plan. */
+export async function alteredByCommit(
+  context: CacheContext & ZoneContext,
+  { proposal, ancestors, condition }: ProposedCommit,
+): Promise<readonly Reason[]> {
+  const reasons: Reason[] = [];
+  for (const hold of await unmetHolds(context.store)) {
+    const held = takesOver(condition, hold) ? undefined : await unlessPruned(mergedCommit(context, hold));
+    if (held === undefined || !ancestors.includes(held.link.id)) continue;
+    const reason = await unlessPruned(alteredByProposal(context, hold, proposal));
+    if (reason !== undefined) reasons.push(reason);
+  }
+  return reasons;
+}
+
 /** The proposal is of a later commit. A pure revert changes none of the held documents, because desired state lacks them. */
-export async function alteredByProposal(
+async function alteredByProposal(
   context: CacheContext & ZoneContext,
   hold: Hold,
   proposal: string | undefined,

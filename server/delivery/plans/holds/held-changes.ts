@@ -18,6 +18,7 @@ import {
   delaysStart,
   holdText,
   isReleased,
+  takesOver,
   unmetHold,
   unmetHolds,
 } from "./holds.ts";
@@ -105,11 +106,6 @@ async function reasonAgainst(
 function hasPrecedence(own: Hold | undefined, other: Hold): boolean {
   if (own === undefined) return false;
   return own.view.plan.plan === other.view.plan.plan || (delaysStart(own) && !isAfter(own.since, other.since));
-}
-
-/** `--until` alone starts a plan at once, so it does not replace `--at` or `--hold`. A calendar restricts the refresh by itself. */
-function takesOver(condition: Condition | undefined, hold: Hold): boolean {
-  return condition === "start" || condition === hold.condition || hold.condition === undefined;
 }
 
 /** A refresh also replaces the ended attempts to bring the same change to a late device. */

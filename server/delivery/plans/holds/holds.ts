@@ -92,6 +92,11 @@ export function delaysStart({ condition, isDeferred }: Hold): boolean {
   return condition === "start" || isDeferred;
 }
 
+/** `--until` alone starts a plan at once, so it does not replace `--at` or `--hold`. A calendar restricts the refresh by itself. */
+export function takesOver(condition: Condition | undefined, hold: Hold): boolean {
+  return condition === "start" || condition === hold.condition || hold.condition === undefined;
+}
+
 /** What the change is held for. */
 export async function holdText(context: ZoneContext, { view, window, condition, isDeferred }: Hold): Promise<string> {
   if (isDeferred && view.state === PlanState.held) return heldFor(context, view);

@@ -1,21 +1,16 @@
 /** The held plans that merging a pull request would supersede. `supersedeAncestors` decides the same at the merge. */
 import { commitText } from "../../../../contract/commit.ts";
 import { PlanState } from "../../../../contract/plan-state.ts";
-import type { Reason } from "../../../../plan/review/reason.ts";
 import { heldFor } from "../../../delivery/calendars/schedule-views.ts";
 import { leftOutBy } from "../../../delivery/commits/separate/footprint.ts";
 import { heldCommits } from "../../../delivery/commits/separate/held-commits.ts";
-import { alteredByProposal } from "../../../delivery/plans/holds/altered-holds.ts";
 import { isCarriedBy } from "../../../delivery/plans/holds/held-changes.ts";
-import { unmetHold } from "../../../delivery/plans/holds/holds.ts";
 import { type CiContext, originOf } from "../ci-context.ts";
 import type { Draft } from "./draft.ts";
 
 interface CancelledPlan {
   readonly plan: string;
   readonly warning: string;
-  /** Defined if the pull request alters the change, and states no window. */
-  readonly blocker: Reason | undefined;
 }
 
 export async function cancelledPlans(context: CiContext, draft: Draft): Promise<readonly CancelledPlan[]> {
@@ -36,10 +31,7 @@ export async function cancelledPlans(context: CiContext, draft: Draft): Promise<
     const warning =
       `merging this pull request cancels plan ${plan} of ${commitText(link)}, because it reverts or alters that change. ` +
       `That plan is scheduled for ${await heldFor(context, view)}`;
-    const hold = await unmetHold(store, view);
-    const needsWindow = hold?.condition === "start" && job.terms?.window === undefined && sections.length > 0;
-    const blocker = needsWindow ? await alteredByProposal(context, hold, header.proposal) : undefined;
-    cancelled.push({ plan, warning, blocker });
+    cancelled.push({ plan, warning });
   }
   return cancelled;
 }

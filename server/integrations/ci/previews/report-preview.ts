@@ -1,6 +1,5 @@
 /** Keeps the comment and statuses of an open pull request true, until it has a newer commit or job. Safe to repeat. */
 import { PlanState } from "../../../../contract/plan-state.ts";
-import { previewBlockers } from "../../../delivery/plans/known-blockers.ts";
 import { reviewOf } from "../../../delivery/plans/plan-review.ts";
 import { omittedNoteWarnings } from "../../../delivery/plans/plan-detail.ts";
 import { keptContents, storedRouteWarnings, unlessPruned } from "../../../base/stored/stored-plan.ts";
@@ -16,6 +15,7 @@ import { type Cautions, previewReport, refusalReport } from "../report-text.ts";
 import { jobMoveWarnings } from "../reviews/read-reviews.ts";
 import { reviewVerdict } from "../reviews/review-verdict.ts";
 import { cancelledPlans } from "./cancelled-plans.ts";
+import { draftBlockers } from "./draft-blockers.ts";
 import { type Draft, readDraft, shownPreviews } from "./draft.ts";
 import { changesSincePreview, outdatedBecause } from "./outdated.ts";
 import { withWarnings } from "../../../../plan/review/fold-warnings.ts";
@@ -125,10 +125,8 @@ function ownsStatuses({ log }: CiContext, job: CiJob): boolean {
 async function cautionsOf(context: CiContext, draft: Draft): Promise<Cautions> {
   const { job, sections, isEmpty, headerDigest } = draft;
   const holder = await holderOf(context, draft);
-  const known = isEmpty ? [] : await previewBlockers(context, { sections });
+  const blockers = await draftBlockers(context, draft);
   const cancelled = await cancelledPlans(context, draft);
-  const unnamed = cancelled.filter(({ plan }) => known.every(({ subject }) => subject?.name !== plan));
-  const blockers = [...known, ...unnamed.flatMap(({ blocker }) => blocker ?? [])];
   const writer = { sections, body: draft.body, blockedBy: blockers, supersedes: cancelled.map(({ plan }) => plan) };
   const spoils = isEmpty ? [] : await staleHoldWarnings(context, writer);
   return {
