@@ -36,8 +36,6 @@ export interface Participant {
   readonly operations: number;
   readonly timeouts: DeviceReference["timeouts"];
   readonly site?: DeviceReference["site"];
-  /** It has the change already, and is saved after the transaction. Releases up to 0.30 never set it. */
-  readonly savesOnly?: true | undefined;
   /** The longest times of its health checks; absent without checks. */
   readonly health?: CheckTiming | undefined;
   /** Present if its state is compared before and after the change. */
@@ -147,10 +145,14 @@ export type BeginResult =
   /** `serverTime` is in epoch milliseconds. Releases up to 0.16.0 omit it. */
   { readonly kind: "open"; readonly participants: readonly Participant[]; readonly serverTime?: number } | Abort;
 
+export type SavedDevice = Pick<Participant, "device" | "name">;
+
 export interface Conclusion {
   readonly result: ApplyTransactionResult;
   /** An unresolved device is left that another attempt may resolve. */
   readonly recoverable: boolean;
+  /** The devices that had the confirmed change already, and are still to be saved. Releases up to 0.30 name none. */
+  readonly dueSaves?: readonly SavedDevice[] | undefined;
 }
 
 interface OfTransaction {

@@ -21,7 +21,7 @@ import {
   applyTransactionEvent,
   isUnresolved,
 } from "../../graph/transactions/transaction-journal.ts";
-import { transactionResult } from "../../server/delivery/transactions/transaction-result.ts";
+import { dueSaves, transactionResult } from "../../server/delivery/transactions/transaction-result.ts";
 import { memoryLog } from "./memory-log.ts";
 import { type DeviceStep, type FakeDevice, partsOf, referenceTo } from "./workflow-device.ts";
 import type { ListStore } from "../../graph/documents/stored-list.ts";
@@ -124,7 +124,12 @@ export class FakeTransactions {
         const all = Object.values(journal.get(transaction).devices);
         const devices = Object.fromEntries(all.map((each) => [each.device, { recorded: !isUnresolved(each) }]));
         await journal.update(transaction, { header: { concluded: true }, devices });
-        return { result: transactionResult(journal.get(transaction), abort), recoverable: all.some(isUnresolved) };
+        const record = journal.get(transaction);
+        return {
+          result: transactionResult(record, abort),
+          recoverable: all.some(isUnresolved),
+          dueSaves: dueSaves(record),
+        };
       },
       awaitRecovery: async ({ input: { transaction } }) => {
         while (journal.get(transaction).concluded !== true) await Context.current().sleep(50);

@@ -90,7 +90,7 @@ export async function carryOut(
   await Promise.all(work);
   await committed;
   const conclusion = await control.concludeTransaction({ transaction, abort: state.abort });
-  if (decision === "confirm") await saveUnwritten(state.runs, transaction);
+  await saveUnwritten(conclusion.dueSaves ?? [], transaction);
   noteOutcomes(state, conclusion.result.outcomes);
   enterStep(state, conclusion.result.kind);
   return conclusion;

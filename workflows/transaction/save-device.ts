@@ -8,7 +8,7 @@ import {
   upsertSearchAttributes,
   workflowInfo,
 } from "@temporalio/workflow";
-import type { Participant } from "../../contract/activities/transaction.ts";
+import type { SavedDevice } from "../../contract/activities/transaction.ts";
 import { FailureType } from "../../contract/failure.ts";
 import { wasNotTried } from "../../contract/suspension.ts";
 import type { SaveResult } from "../../contract/transaction-record.ts";
@@ -70,7 +70,7 @@ function saveOnce(input: SaveDeviceInput, attempt: number, repeat?: string): Pro
 }
 
 /** Starts the retries of a failed save, which outlive the transaction. Recovery may find them already started. */
-export async function retrySave({ device, name }: Participant, transaction: string): Promise<void> {
+export async function retrySave({ device, name }: SavedDevice, transaction: string): Promise<void> {
   await startChild(saveDevice, {
     args: [{ device, mode: "retry" }],
     workflowId: workflowId.saveDevice(device, transaction),
@@ -80,13 +80,12 @@ export async function retrySave({ device, name }: Participant, transaction: stri
 }
 
 /** Saves the devices that had the change already. Call it once the transaction has released their locks. */
-export async function saveUnwritten(participants: readonly Participant[], transaction: string): Promise<void> {
-  const due = participants.filter(({ savesOnly }) => savesOnly);
+export async function saveUnwritten(due: readonly SavedDevice[], transaction: string): Promise<void> {
   for (let start = 0; start < due.length; start += SAVES_AT_ONCE)
     await Promise.all(due.slice(start, start + SAVES_AT_ONCE).map((each) => saveOrRetry(each, transaction)));
 }
 
-async function saveOrRetry(participant: Participant, transaction: string): Promise<void> {
+async function saveOrRetry(participant: SavedDevice, transaction: string): Promise<void> {
   const { device, name } = participant;
   const attempt: { kind?: SaveResult["kind"] } = {};
   void startChild(saveDevice, {

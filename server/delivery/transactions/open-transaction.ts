@@ -44,7 +44,6 @@ export function participantOf(progress: DeviceProgress): Participant {
     commitClass,
     operations,
     health,
-    ...(progress.savesOnly && { savesOnly: true as const }),
     ...(stateTiming && {
       stateTiming,
       checksState: stateReport?.checked,

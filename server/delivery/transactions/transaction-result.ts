@@ -1,4 +1,4 @@
-import type { Abort } from "../../../contract/activities/transaction.ts";
+import type { Abort, SavedDevice } from "../../../contract/activities/transaction.ts";
 import { cutOutcomes, cutText } from "../../../contract/temporal/cut-outcomes.ts";
 import type { DeviceOutcome } from "../../../contract/plan-state.ts";
 import type { TransactionRecord } from "../../../contract/transaction-record.ts";
@@ -41,4 +41,10 @@ export function transactionResult(record: TransactionRecord, abort: Abort = INTE
     causes: reasons.length === 0 ? undefined : [...aborted, ...fewReasons(problems)],
     outcomes: cutOutcomes(outcomes),
   };
+}
+
+/** From the journal, because recovery knows only the devices that are unresolved. */
+export function dueSaves({ decision, devices }: TransactionRecord): readonly SavedDevice[] | undefined {
+  const due = decision === "confirm" ? Object.values(devices).filter(({ savesOnly }) => savesOnly) : [];
+  return due.length === 0 ? undefined : due.map(({ device, reference: { name } }) => ({ device, name }));
 }

@@ -9,7 +9,7 @@ import {
   recordSaveStart,
   unsavedState,
 } from "../../inventory/transactions/save-state.ts";
-import { INTERRUPTED, transactionResult } from "./transaction-result.ts";
+import { INTERRUPTED, dueSaves, transactionResult } from "./transaction-result.ts";
 import { RefusedError } from "../../base/refused-error.ts";
 import { checkBase, checkRevision } from "./check-base.ts";
 import { commitDecision, concludeTransaction, releaseDevices } from "./conclude-transaction.ts";
@@ -75,6 +75,7 @@ export function transactionSteps(
       return {
         result: transactionResult(record, abort),
         recoverable: Object.values(record.devices).some(isRecoverable),
+        dueSaves: dueSaves(record),
       };
     },
 

@@ -121,6 +121,23 @@ describe("locks", () => {
     await expect(next.result()).resolves.toMatchObject({ state: "stale" });
     expect(environment.world.device("d-r1")).toMatchObject({ running: "after", pending: undefined });
   });
+
+  test("recovery saves a device that had the change already", async () => {
+    const { world } = environment;
+    const { opened, open } = gate();
+    world.device("s-r1").next("confirm", async () => {
+      await opened;
+      loseReply();
+    });
+    world.device("s-r2").stateFacts = { savesOnly: true };
+    const handle = await plan("saving", ["s-r1", "s-r2"]);
+    await approve(handle, "saving");
+    await until("it is decided", () => world.log.includes("confirm s-r1") && world.log.includes("confirm s-r2"));
+    await environment.terminateAndRecover("saving");
+    open();
+    await until("it is saved", () => world.log.includes("saved s-r2"));
+    await expect(handle.result()).resolves.toMatchObject({ state: "applied" });
+  });
 });
 
 describe("devices that do not answer for a long time", () => {
