@@ -147,6 +147,23 @@ describe("a change whose save fails", () => {
     });
   });
 
+  test("is cancelled once an import from a new release drops it", async () => {
+    const { plan } = await lostInReboot("released");
+    const modules = exampleModules().map((each) => ({
+      ...each,
+      text: each.text.replace("revision 2026-01-01", "revision 2026-02-01"),
+    }));
+    const { port, fingerprint } = await site.start("released", {
+      ...WITH_STARTUP,
+      modules,
+      initialConfigXml: TWO_PORTS,
+    });
+    await tenure("device", "set", "released", "--address", `127.0.0.1:${port}`, "--host-key", fingerprint);
+    expect(await tenure("import", "released", "--overwrite-desired")).toMatchObject({ code: 0 });
+    expect(await tenure("device", "save", "released")).toMatchObject({ code: 0 });
+    expect(await changeOf(plan)).toMatchObject({ status: "cancelled", reason: expect.stringContaining("no longer") });
+  });
+
   test("in a step of a procedure is announced as applied only after the save", async () => {
     const [device] = await site.imported(["step"], WITH_STARTUP);
     device.setFaults([FULL]);

@@ -2,13 +2,19 @@
  * Whether a device still holds the changes that it has applied. It loses an unsaved change in a reboot. It can also
  * acknowledge a confirm and keep its timer, which only a read after the timer's end shows.
  */
+import { itemsOf } from "../../../codec/items.ts";
+import type { ObservationDocument } from "../../../contract/documents.ts";
 import type { TransactionTiming } from "../../../contract/workflows/transaction.ts";
+import { loadTree } from "../../../graph/documents/content-trees.ts";
 import { readObservation } from "../../../graph/documents/typed-documents.ts";
 import { deviceOfPlan, endFact, recordFact } from "../../../graph/plans/plan-facts.ts";
 import { plansWithFact } from "../../../graph/plans/write-facts.ts";
 import type { GraphStore } from "../../../graph/store.ts";
+import { type Item, itemsEqualButTypes } from "../../../model/item.ts";
+import type { DataTree } from "../../../model/tree.ts";
 import { touchedBy } from "../../../plan/apply/touched.ts";
 import { heldState, verifyExpected } from "../../../plan/apply/verify-change.ts";
+import { operationsFromDocuments } from "../../../plan/documents/operation-json.ts";
 import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import { isAdoptedDrift } from "../../../plan/finding.ts";
 import { appliedDevices, unlessPruned } from "../../base/stored/stored-plan.ts";
@@ -16,6 +22,7 @@ import { compareStoredRead } from "../../inventory/devices/comparable-goal.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
 import { rollbackDeadline } from "../../inventory/transactions/device-progress.ts";
 import { inheritUnsaved } from "../../inventory/transactions/save-state.ts";
+import { loadSectionBase } from "../../inventory/transactions/section-base.ts";
 import { type DeviceSection, loadBeside, meets, placeOf, placesOf, sectionFor } from "./section-read.ts";
 
 const SEARCHED_PLANS = 1000;
@@ -119,8 +126,12 @@ async function holdingOf(context: ServerContext, plan: string, read: DeviceRead)
   const own = await sectionFor(context.store, plan, read.device);
   // A device test undoes its own change.
   if (own === undefined || own.options.test !== undefined) return undefined;
-  const loaded = await loadBeside(context, own.section, await readObservation(context.read, read.observation));
-  if (loaded === undefined) return lossByDesiredState(context, own.section, read);
+  const observed = await readObservation(context.read, read.observation);
+  const loaded = await loadBeside(context, own.section, observed);
+  if (loaded === undefined)
+    return read.isInSync === true
+      ? dropByItems(context, own.section, observed)
+      : lossByDesiredState(context, own.section, read);
   const { base, live } = loaded;
   const isWritten = touchedBy(base.operations);
   const isAdopted = meets(own.section.findings.filter(isAdoptedDrift).flatMap(placesOf));
@@ -140,7 +151,6 @@ async function lossByDesiredState(
   section: PlanSection,
   read: DeviceRead,
 ): Promise<Holding | undefined> {
-  if (read.isInSync === true) return undefined;
   const compared = await compareStoredRead(context, read.observation, await context.store.currentRevision());
   const own = [
     ...section.operations.map(({ path }) => path),
@@ -148,6 +158,34 @@ async function lossByDesiredState(
   ];
   const isLacking = compared !== undefined && own.some(meets(compared.operations.map(placeOf)));
   return isLacking ? { kind: "lost", isPrevious: false } : undefined;
+}
+
+/** For such a read that matches desired state, as after its import. */
+async function dropByItems(
+  context: ServerContext,
+  section: PlanSection,
+  observed: ObservationDocument,
+): Promise<Holding | undefined> {
+  const schema = await context.schemaOf(observed.moduleSet);
+  // The new modules may show the change at other paths.
+  if (operationsFromDocuments(schema, section.operations).kind === "error") return undefined;
+  const base = await loadSectionBase(context.read, await context.schemaOf(section.moduleSet), section);
+  const [before, after] = [itemsByPath(base.planned), itemsByPath(base.expected)];
+  const live = itemsByPath(await loadTree(context.read, schema, observed.content));
+  const changed = [...new Set([...before.keys(), ...after.keys()])].filter((path) => !agreeAt(path, before, after));
+  if (changed.every((path) => agreeAt(path, live, after))) return undefined;
+  return { kind: "dropped", isPrevious: changed.every((path) => agreeAt(path, live, before)) };
+}
+
+type ItemsByPath = ReadonlyMap<string, Item>;
+
+function itemsByPath(tree: DataTree): ItemsByPath {
+  return new Map(itemsOf(tree).map((item) => [item.path, item]));
+}
+
+function agreeAt(path: string, first: ItemsByPath, second: ItemsByPath): boolean {
+  const [a, b] = [first.get(path), second.get(path)];
+  return a === undefined || b === undefined ? a === b : itemsEqualButTypes(a, b);
 }
 
 async function recordLoss(context: ServerContext, plan: string, device: string, when: string): Promise<void> {
