@@ -64,7 +64,7 @@ async function pullAt(
   const now = await desiredNow(store);
   const present = await readPresentInputs(store, now);
   const all = await now.services();
-  const origin = originOf(request, documents, all);
+  const origin = originOf(store, request, documents, all);
   const services = servicesOf(origin, documents, all);
   const load = request.load && (await compileLoad(context, request.load, actor));
   const wanted = load?.devices ?? [...new Set(services.flatMap(({ targets }) => targets))];

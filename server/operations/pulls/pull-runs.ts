@@ -20,7 +20,7 @@ const RESULT = "tenure-pulled-files/1";
 
 export async function startPull(context: RequestContext, request: PullRequest, actor: string): Promise<StartedRun> {
   const { store, temporal } = context;
-  const origin = originOf(request, await pulledDocuments(context, request), await store.services());
+  const origin = originOf(store, request, await pulledDocuments(context, request), await store.services());
   if (request.load !== undefined) await findDevices(store, request.load.devices);
   const submission = newRunId("pull");
   const run = workflowId.pullFiles(submission);
