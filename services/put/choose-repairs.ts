@@ -68,7 +68,7 @@ function repairTest(context: PutContext): (name: string) => boolean {
   return (name) => names.has(name) && previous.get(name)?.paused !== true && !keepsOverrides(context, name);
 }
 
-/** The file may hold many services, so its put does not show that the user wants this one's values back. */
+/** Neither a file with many services nor an upgrade shows that the user wants this one's values back. */
 function keepsOverrides({ request, previous }: PutContext, name: string): boolean {
   const service = request.submission.keepsOverrides && previous.get(name);
   return service !== undefined && overridesOf(service).some(({ by }) => by === undefined || by === MANUAL_EDIT);

@@ -1,5 +1,5 @@
 /** An unchanged document of a directory does not replace a newer put. */
-import { rm, writeFile } from "node:fs/promises";
+import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { SMALL_MODULES } from "../../bench/plan/small-modules.ts";
@@ -7,6 +7,7 @@ import { lacksNewerPut } from "../../server/delivery/changes/newer-puts/lost-edi
 import { readSubmission } from "../../services/documents/documents.ts";
 import { DirectoryLab, ruled } from "../support/directory-lab.ts";
 import { type Site, mtuOn, startSite } from "../support/pipeline-site.ts";
+import { procedureLab } from "../support/procedure-lab.ts";
 
 let site: Site;
 beforeAll(async () => {
@@ -51,6 +52,23 @@ async function directory(name: string, ...options: string[]) {
   return { lab, definition, service, putAlone, mtu: () => mtuOn(device) };
 }
 
+/** Its service also has the parameter `contact`. */
+async function withContact(name: string) {
+  const { lab, definition, service, ...rest } = await directory(name);
+  const template = (value?: string, contact = "${params.contact}") => ({
+    ...definition(),
+    rules: [...definition(value).rules, { path: "/system/contact", value: contact }],
+    parameters: { type: "object", additionalProperties: true },
+  });
+  const port = (value: number, contact: string) => service(value, { parameters: { mtu: value, contact } });
+  await lab.write("definition.yaml", template());
+  await lab.write("port.yaml", port(2000, "a"));
+  await lab.put();
+  return { ...rest, lab, template, port };
+}
+
+const edit = async (document: object) => site.apply(await site.put(JSON.stringify(document)));
+
 test("it survives other changes, a move, a rename and a new definition, until the file agrees", async () => {
   const { lab, definition, service, putAlone, mtu } = await directory("a");
   await putAlone(service(3000));
@@ -86,17 +104,7 @@ test("a repair or a changed file replaces it with a warning", async () => {
 });
 
 test("a file that changes another field is refused until it has the newer put, or asks for a repair", async () => {
-  const { lab, definition, service, mtu } = await directory("lost");
-  const edit = async (document: object) => site.apply(await site.put(JSON.stringify(document)));
-  const rules = [...definition().rules, { path: "/system/contact", value: "${params.contact}" }];
-  const port = (value: number, contact: string) => service(value, { parameters: { mtu: value, contact } });
-  await lab.write("definition.yaml", {
-    ...definition(),
-    rules,
-    parameters: { type: "object", additionalProperties: true },
-  });
-  await lab.write("port.yaml", port(2000, "a"));
-  await lab.put();
+  const { lab, port, mtu } = await withContact("lost");
   await edit(port(3000, "a"));
   await lab.write("port.yaml", port(2000, "b"));
   expect(await lab.refusedPut()).toMatch(
@@ -110,6 +118,63 @@ test("a file that changes another field is refused until it has the newer put, o
   await lab.tenure(0, "pull", lab.path);
   await lab.put();
   expect(mtu()).toBe("3000");
+});
+
+test("a single file that lacks a newer edit is refused until it has that edit, or asks for a repair", async () => {
+  const { lab, port, mtu } = await withContact("alone");
+  const put = ["service", "put", `${lab.path}/port.yaml`];
+  await edit(port(3000, "a"));
+  for (const contact of ["a", "b"]) {
+    await lab.write("port.yaml", port(2000, contact));
+    expect(await lab.tenure(1, ...put)).toMatch(/its file would undo that.*--repair\salone/su);
+  }
+  await lab.tenure(0, "pull", lab.path);
+  await lab.apply(...put);
+  expect(mtu()).toBe("3000");
+
+  await edit(port(4000, "b"));
+  await lab.apply(...put, "--repair", "alone");
+  expect(mtu()).toBe("3000");
+});
+
+test("an edited template that lacks a newer put is refused until it has that put, or asks for a repair", async () => {
+  const { lab, template, putAlone, mtu } = await withContact("template");
+  await putAlone(template("${params.mtu + 1}"));
+  await lab.write("definition.yaml", template(undefined, "noc"));
+  expect(await lab.refusedPut()).toMatch(/template was changed in revision.*--repair\stemplate/su);
+  await lab.tenure(0, "service", "put", lab.path, "--repair", "template", "--preview");
+  await lab.tenure(0, "pull", lab.path);
+  await lab.put();
+  expect(mtu()).toBe("2001");
+});
+
+test("a template that was put alone may take its own edit back", async () => {
+  const { lab, template, mtu } = await withContact("own");
+  await lab.write("definition.yaml", template("${params.mtu + 1}"));
+  await lab.apply("service", "put", `${lab.path}/definition.yaml`);
+  await lab.write("definition.yaml", template(undefined, "noc"));
+  await lab.put();
+  expect(mtu()).toBe("2000");
+});
+
+test("a pull brings in the put of a copy from another directory", async () => {
+  const { lab, service, putAlone } = await directory("copied");
+  await putAlone(service(3000));
+  await lab.tenure(0, "pull", lab.path);
+  expect(await readFile(join(lab.path, "port.yaml"), "utf8")).toContain("mtu: 3000");
+});
+
+test("an upgrade and a procedure's put keep an override of another node", async () => {
+  const { lab, template, port, putAlone, mtu } = await withContact("upgraded");
+  await lab.apply("set", "upgraded", MTU, "1400");
+  const files = { "port.yaml": JSON.stringify(port(2000, "b")) };
+  await site.apply(await procedureLab(site).create({ steps: [{ put: "port.yaml" }] }, files));
+  expect(mtu()).toBe("1400");
+  await putAlone({ ...template(undefined, "noc"), version: "2" });
+  await lab.apply("service", "upgrade", "upgraded", "upgraded", "--to", "2");
+  expect(mtu()).toBe("1400");
+  await lab.apply("service", "upgrade", "upgraded", "upgraded", "--to", "1", "--repair");
+  expect(mtu()).toBe("2000");
 });
 
 test("without the last applied document, a pulled file has the newer put", () => {

@@ -72,7 +72,7 @@ export const repairShape = {
     .union([z.boolean(), z.array(text).min(1).max(10_000)])
     .optional()
     .describe(
-      "The services whose overrides and known drift are corrected: all, none, or these. The default is all, or none with `directories`. Without it, a put keeps overrides.",
+      "The services whose overrides and known drift are corrected: all, none, or these. The default is all, or none with `directories`. Without it, a put or an upgrade keeps overrides.",
     ),
   allTargets: z.boolean().optional().describe("Also read and correct the devices on which nothing changes."),
 };

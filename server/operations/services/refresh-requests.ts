@@ -81,7 +81,9 @@ export async function upgradeServices(
   const behind = services.filter((each) => isInstance(each) && each.definition.document !== wanted.document);
   const { refresh, warnings, add } = await emptySelection(context, names);
   for (const service of behind) await add(service);
-  return start(context, { refresh, repair, upgrade: { definition, version } }, { change, actor }, warnings);
+  const keepsOverrides = repair === undefined || undefined;
+  const upgrade = { definition, version };
+  return start(context, { refresh, repair, keepsOverrides, upgrade }, { change, actor }, warnings);
 }
 
 interface Selection {
@@ -105,7 +107,7 @@ async function emptySelection(context: ChangeContext, names: readonly string[] |
 
 async function start(
   context: ChangeContext,
-  fields: Pick<SubmissionDocument, "refresh" | "upgrade" | "allTargets" | "repair">,
+  fields: Pick<SubmissionDocument, "refresh" | "upgrade" | "allTargets" | "repair" | "keepsOverrides">,
   request: ChangeRequest,
   warnings: readonly Diagnostic[],
 ): Promise<StartedSubmission> {

@@ -1,6 +1,7 @@
 /** What the comparisons of files with stored services and definitions share. */
 import type { PutCommit } from "../../../../contract/commit.ts";
 import type { SubmissionDocument } from "../../../../contract/documents.ts";
+import type { GraphStore } from "../../../../graph/store.ts";
 import type { Difference, FileRemedy } from "../../../../plan/documents/difference.ts";
 import type { PlainJson } from "../../../../plan/documents/plain-json.ts";
 import type { RevisionFacts } from "../../../../plan/documents/revision-facts.ts";
@@ -9,7 +10,7 @@ import { isSubmitted } from "../../../../services/documents/origins.ts";
 import type { DocumentSources } from "../../../inventory/compile-context.ts";
 import type { RevertFinder } from "../../../../services/put/present-state.ts";
 import { type FilePlace, isFileAt } from "./file-location.ts";
-import { type LastFiles, plannedPut } from "./last-files.ts";
+import { type LastFiles, type PlannedPut, decidingPut } from "./last-files.ts";
 import { coveredCommits } from "../../../base/stored/origins.ts";
 import { readableSubmission } from "../../../base/stored/stored-submission.ts";
 import type { DocumentScope } from "../../commits/separate/separate-commits.ts";
@@ -40,14 +41,19 @@ export interface Comparison extends DocumentSources, DocumentTerms {
  */
 export async function isOwnPut(
   { history, commit }: Comparison,
-  { plan }: RevisionFacts,
+  decision: RevisionFacts,
   place: FilePlace,
 ): Promise<boolean> {
-  const put = plan === undefined ? undefined : await plannedPut(history, (await history.plan(plan))?.plan);
+  const put = await decidingPut(history, decision);
   if (put === undefined) return false;
   if (isSubmitted(put, place.directory)) return put.commit !== undefined || commit === undefined;
   if (put.directories !== undefined || put.commit === undefined || commit === undefined) return false;
   if (!(await coveredCommits(history, commit)).has(put.commit.link.id)) return false;
+  return hasFile(history, put, place);
+}
+
+/** Whether a put of single files has this file of a directory. */
+export async function hasFile(history: GraphStore, put: PlannedPut, place: FilePlace): Promise<boolean> {
   const { files = [] } = (await readableSubmission(history, put.document)) ?? {};
   return files.some(({ name, directory = "" }) => isFileAt({ name, directory }, place));
 }

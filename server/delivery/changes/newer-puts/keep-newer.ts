@@ -29,12 +29,13 @@ import { lastFiles } from "./last-files.ts";
 import { type LostEdit, lacksNewerPut } from "./lost-edits.ts";
 import { definitionDigest } from "../../../intent/changes/put-definitions.ts";
 import { newerDefinition } from "./newer-definitions.ts";
+import { newerEdits } from "./newer-edits.ts";
 import { mayChange } from "../../../../services/put/unrecorded-inputs.ts";
 
 export interface NewerPuts {
   readonly notCorrected: Difference[];
   readonly undone: Difference[];
-  /** Those of `undone` that nobody asked to undo. */
+  /** The newer puts that a file would undo, although nobody asked for that. */
   readonly lost: LostEdit[];
 }
 
@@ -61,7 +62,9 @@ export async function keepNewerPuts(
     lost: [],
     renamed: [],
   };
-  if (submission.directories === undefined || submission.repair === undefined) return result;
+  if (submission.directories === undefined)
+    return { ...result, lost: await lostBySingleFiles(sources, submission, files.live) };
+  if (submission.repair === undefined) return result;
   const comparison = await comparisonFor(sources, submission);
   result.notCorrected.push(...(await newerDefinitions(comparison, files)));
   const kept = new Set(result.notCorrected.map(({ service }) => service));
@@ -103,9 +106,38 @@ async function lostEdits(
 ): Promise<readonly LostEdit[]> {
   if (asksRepair(comparison, file.name)) return [];
   const version = await unlessPruned(filedVersion(comparison.history, service, filed, comparison.deviceNames));
-  const applied = version && (await unlessPruned(storedDocument(comparison, file, version)));
-  const stored = await storedDocument(comparison, file, service);
-  return lacksNewerPut({ applied, file, stored }) ? [{ file, decision }] : [];
+  return (await undoesEdit(comparison, file, service, version)) ? [{ file, decision }] : [];
+}
+
+/** Such a file is always put, so it loses a newer edit even if it is unchanged. */
+async function lostBySingleFiles(
+  sources: DocumentSources & DocumentTerms,
+  submission: SubmissionDocument,
+  instances: readonly InstanceDocument[],
+): Promise<LostEdit[]> {
+  const onDisk = new Set(submission.files.flatMap(({ name, directory }) => (directory === undefined ? [] : name)));
+  if (onDisk.size === 0 || submission.isGuarded !== true) return [];
+  const comparison = await comparisonFor(sources, submission);
+  const lost: LostEdit[] = [];
+  for (const file of instances) {
+    await breathe();
+    if (!onDisk.has(file.position.source) || asksRepair(comparison, file.name)) continue;
+    const edits = await unlessPruned(newerEdits(comparison, file));
+    if (edits !== undefined && (await undoesEdit(comparison, file, edits.service, edits.filed)))
+      lost.push({ file, decision: edits.decision, isAlone: true });
+  }
+  return lost;
+}
+
+/** `filed` is the service as the file last had it. */
+async function undoesEdit(
+  comparison: Comparison,
+  file: InstanceDocument,
+  service: ServiceState,
+  filed: ServiceState | undefined,
+): Promise<boolean> {
+  const applied = filed && (await unlessPruned(storedDocument(comparison, file, filed)));
+  return lacksNewerPut({ applied, file, stored: await storedDocument(comparison, file, service) });
 }
 
 function inputsAfter(present: PresentInputs, given: readonly DefinitionDocument[]): PresentInputs {
@@ -135,7 +167,8 @@ async function comparisonFor(
   };
 }
 
-function asksRepair({ submission: { repair = true } }: Comparison, name: string): boolean {
+function asksRepair({ submission }: Comparison, name: string): boolean {
+  const { repair = submission.keepsOverrides !== true } = submission;
   return typeof repair === "boolean" ? repair : repair.includes(name);
 }
 

@@ -4,6 +4,7 @@ import type { FiledDefinition, FiledService } from "../../../../graph/access/ori
 import type { PlanRecord } from "../../../../graph/journal/plan-record.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import { getOrCreate } from "../../../../model/grouped.ts";
+import type { RevisionFacts } from "../../../../plan/documents/revision-facts.ts";
 import { isSubmitted } from "../../../../services/documents/origins.ts";
 import type { CacheContext } from "../../../base/caches.ts";
 import { appliedTo } from "../../../base/stored/origins.ts";
@@ -74,6 +75,11 @@ export interface PlannedPut extends Pick<SubmissionDocument, "directories"> {
   readonly isRefresh: boolean;
   /** It edits the stored document, as a port edit and a form do. */
   readonly isEdit: boolean;
+}
+
+/** Undefined if no put made the revision, or its plan was pruned. */
+export async function decidingPut(store: GraphStore, { plan }: RevisionFacts): Promise<PlannedPut | undefined> {
+  return plan === undefined ? undefined : plannedPut(store, (await store.plan(plan))?.plan);
 }
 
 /** Undefined if the plan is no put, or was pruned. */

@@ -12,13 +12,15 @@ import { documentFields } from "../../../../services/documents/document-edits.ts
 import type { InstanceDocument } from "../../../../services/documents/document-types.ts";
 import type { Explanation } from "../../../../services/ownership/explanation.ts";
 import { type DataMap, isSameData, writtenData } from "../../../../services/pull/data/document-data.ts";
-import { mergeData } from "../../../../services/pull/data/merge-data.ts";
+import { type Versions, mergeData } from "../../../../services/pull/data/merge-data.ts";
 import { refusal } from "../../../inventory/compile-context.ts";
 import type { UnfiledDiagnosticCode } from "./unfiled-services.ts";
 
 export interface LostEdit {
   readonly file: InstanceDocument;
   readonly decision: RevisionFacts;
+  /** The file is put without its directory. */
+  readonly isAlone?: true;
 }
 
 interface Documents {
@@ -30,7 +32,10 @@ interface Documents {
 
 /** Whether a pull would edit the file. */
 export function lacksNewerPut({ applied, file, stored }: Documents): boolean {
-  const versions = { base: applied && dataOf(applied), file: dataOf(file), desired: dataOf(stored) };
+  return lacksField({ base: applied && dataOf(applied), file: dataOf(file), desired: dataOf(stored) });
+}
+
+export function lacksField(versions: Versions): boolean {
   const merged = mergeData(versions, (conflict) => conflict.file);
   return !isSameData(merged, versions.file);
 }
@@ -51,13 +56,24 @@ export function refuseLostEdits(lost: readonly LostEdit[], explanations: readonl
   if (errors.length > 0) throw refusal(errors);
 }
 
-function lostEditError({ file: { name, position }, decision }: LostEdit): Diagnostic<UnfiledDiagnosticCode> {
-  const author = decision.author === undefined ? "" : ` by ${decision.author}`;
+function lostEditError({ file: { name, position }, decision, isAlone }: LostEdit): Diagnostic<UnfiledDiagnosticCode> {
+  const byHand = isAlone ? `, or copy it from tenure service export ${name} --out NEW_DIR` : "";
+  const remedy = `add that change to the file with tenure pull DIR${byHand}; to undo it, add --repair ${name}`;
+  return notPulled(`service ${name}`, position, decision, remedy);
+}
+
+export function notPulled(
+  document: string,
+  position: InstanceDocument["position"],
+  { revision, author }: RevisionFacts,
+  remedy: string,
+): Diagnostic<UnfiledDiagnosticCode> {
+  const by = author === undefined ? "" : ` by ${author}`;
   return {
     code: "not-pulled",
     severity: "error",
-    message: `service ${name} was changed in revision ${decision.revision}${author}, and its file would undo that`,
+    message: `${document} was changed in revision ${revision}${by}, and its file would undo that`,
     places: [{ kind: "source", position }],
-    remedy: `add that change to the file with tenure pull DIR; to undo it, add --repair ${name}`,
+    remedy,
   };
 }

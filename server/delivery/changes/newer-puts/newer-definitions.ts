@@ -1,11 +1,21 @@
-/** An unchanged file does not replace a newer put of its definition, pool, rule or vendor document. */
+/** An unchanged file does not replace a newer put of its definition, pool, rule or vendor document. An edited one must include it. */
 import type { Difference } from "../../../../plan/documents/difference.ts";
+import type { RevisionFacts } from "../../../../plan/documents/revision-facts.ts";
+import { documentLabel } from "../../../../plan/review/services/document-label.ts";
 import type { DefinitionDocument } from "../../../../services/documents/document-types.ts";
+import { isSubmitted } from "../../../../services/documents/origins.ts";
+import { documentsOf } from "../../../../services/instance-details.ts";
+import { type DataMap, writtenData } from "../../../../services/pull/data/document-data.ts";
+import { unlessPruned } from "../../../base/stored/stored-plan.ts";
+import { refusal } from "../../../inventory/compile-context.ts";
 import { revisionFacts } from "../../../intent/history/revision-facts.ts";
 import { definitionDigest } from "../../../intent/changes/put-definitions.ts";
-import { type Comparison, isOwnPut, newerPut } from "./comparison.ts";
+import { type Comparison, hasFile, isOwnPut, newerPut } from "./comparison.ts";
+import type { FilePlace } from "./file-location.ts";
+import { decidingPut } from "./last-files.ts";
+import { lacksField, notPulled } from "./lost-edits.ts";
 
-/** Undefined if the file's definition is to be put. */
+/** Undefined if the file's definition is to be put. Refuses an edited file that would undo a field of the newer put. */
 export async function newerDefinition(
   comparison: Comparison,
   given: DefinitionDocument,
@@ -14,11 +24,38 @@ export async function newerDefinition(
   const { history, last } = comparison;
   const filed = last.definitions.get(given.name);
   if (stored === undefined || filed === undefined || filed.document === stored.document) return undefined;
-  if (filed.document !== definitionDigest(given)) return undefined;
+  const digest = definitionDigest(given);
+  if (digest === stored.document) return undefined;
   const decision = await revisionFacts(history, stored.revision);
   // After a revert, the file's definition is stored again and the reverted services are left out.
   if (decision.kind === "revert" || decision.kind === "rollback") return undefined;
   const place = { directory: filed.directory, source: given.position.source };
   if (await isOwnPut(comparison, decision, place)) return undefined;
-  return newerPut(given.name, decision, { kind: "definition", file: given.position.source, edits: [] });
+  if (digest === filed.document)
+    return newerPut(given.name, decision, { kind: "definition", file: given.position.source, edits: [] });
+  if (comparison.submission.isGuarded !== true || (await cameFrom(comparison, decision, place))) return undefined;
+  const base = await unlessPruned(storedData(comparison, filed.document));
+  const desired = await storedData(comparison, stored.document);
+  if (!lacksField({ base, file: writtenData(JSON.stringify(given.json)), desired })) return undefined;
+  throw refusal([notPulled(documentLabel(given.name), given.position, decision, remedyFor(comparison, given.name))]);
+}
+
+/** Whether the revision put this file alone. Its author may take that edit back. */
+async function cameFrom({ history }: Comparison, decision: RevisionFacts, place: FilePlace): Promise<boolean> {
+  const put = await decidingPut(history, decision);
+  return put !== undefined && put.directories === undefined && hasFile(history, put, place);
+}
+
+async function storedData({ history }: Comparison, document: string): Promise<DataMap> {
+  return writtenData(await history.documents.getText(document));
+}
+
+function remedyFor({ services, submission }: Comparison, name: string): string {
+  const user = services
+    .values()
+    .find(
+      (each) => isSubmitted(submission, each.details?.origin) && documentsOf(each).some((used) => used.name === name),
+    );
+  const option = user === undefined || user.paused ? "--repair" : `--repair ${user.name}`;
+  return `add that change to the file with tenure pull DIR; to undo it, add ${option}`;
 }
