@@ -3,7 +3,7 @@ import { isSameDocument } from "./applied-files.ts";
 import { isEntry, isOrder } from "./ordered-list.ts";
 import type { Plan } from "./plan.ts";
 import { type Place, type Table, deviceOf, differing } from "./tables.ts";
-import type { Instance, Put } from "./reference.ts";
+import { type Instance, type Put, owners } from "./reference.ts";
 
 /** A node's new value in the form of `Plan.changes`. A new entry is also a change of its action. */
 export function nodeChanges(place: Place, value: string | undefined, isNew: boolean): string[] {
@@ -38,6 +38,12 @@ function isReverted(
   const names = Object.keys({ ...base.services, ...next.services });
   const undoesEdit = names.some((name) => !isAsBefore(held, name) && isAsBefore(later, name));
   return undoesEdit && differing(base.services, next.services).every((name) => isAsBefore(later, name));
+}
+
+/** A repair changes a service without changing its document. */
+function changedDocuments({ base, next }: Plan): string[] {
+  const repaired = differing(base.nodes, next.nodes).flatMap((place) => owners(next, place));
+  return [...differing(base.services, next.services), ...repaired, ...differing(base.documents, next.documents)];
 }
 
 export class Holds {
@@ -81,14 +87,15 @@ export class Holds {
     return this.sharedBy(plan, devices, certain);
   }
 
-  /** Whether the plan's commit follows a held one and does not leave it out. It may then alter it, and needs a condition too. */
-  mayBeAlteredBy({ ask }: Plan): boolean {
+  /** Whether the plan's commit follows a held one, and changes one of its documents. It then needs a condition too. */
+  mayBeAlteredBy(plan: Plan): boolean {
+    const { ask } = plan;
     if (ask.kind !== "put" || ask.commit === undefined) return false;
-    const { commit, outside = [] } = ask;
-    return this.plans.some(({ ask: held, base, next }) => {
-      if (held.kind !== "put" || (held.commit ?? commit) >= commit) return false;
-      const changed = differing(base.services, next.services);
-      return changed.length === 0 || changed.some((name) => !outside.includes(name));
+    const { commit } = ask;
+    const own = changedDocuments(plan);
+    return this.plans.some((held) => {
+      const isEarlier = held.ask.kind === "put" && (held.ask.commit ?? commit) < commit;
+      return isEarlier && changedDocuments(held).some((name) => own.includes(name));
     });
   }
 
