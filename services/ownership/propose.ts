@@ -30,6 +30,7 @@ import { missingParents } from "./checks/missing-parents.ts";
 import { restoreWarnings } from "./checks/unrestored-nodes.ts";
 import { mergedDiagnostics } from "../compile/device-results.ts";
 import { heldParts } from "../resources/native/held-parts.ts";
+import { repeatedValues } from "../resources/native/repeated-values.ts";
 import { readBack } from "../resources/read-back.ts";
 import { judgedPaths } from "../status.ts";
 import { type DeviceChange, type Repairs, applyChanges, changesOn, effectiveYields } from "./apply-changes.ts";
@@ -145,6 +146,7 @@ export function* proposeInSteps(
         ...remnantErrors(draft, on(id), state.services),
         ...heldParts(draft, on(id), state.services),
         ...unfilteredPeers(draft, on(id), state.services, options.guarded),
+        ...repeatedValues(draft, on(id), options.guarded),
         ...unrequestedEffects(on(id), options.guarded),
       ],
     ]),
