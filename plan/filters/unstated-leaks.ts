@@ -25,16 +25,18 @@ export function unstatedLeaks(device: DeviceLeaks, expectGain: readonly string[]
 function unstatedSessions(device: DeviceLeaks, stated: readonly string[]): UnstatedLoss[] {
   const { name, leaks = [], managed, open = [] } = device;
   const isForeign = (session: string): boolean => !isPeerAmong(managed, session);
-  const isStated = ({ session, routes, sources }: Leak): boolean =>
+  const isStated = ({ session, routes, sources, prefix }: Leak): boolean =>
     stated.includes(session) ||
-    (sources !== undefined && open.includes(session)) ||
+    ((sources ?? prefix) !== undefined && open.includes(session)) ||
+    (prefix !== undefined && new PrefixNames(stated).has(prefix, keyParts(session).vrf)) ||
     (routes === "a default route" && stated.includes(defaultRouteOf(session)));
   return leaks
     .filter((leak) => isForeign(leak.session) && (leak.sources?.some(isForeign) ?? true) && !isStated(leak))
-    .map(({ session, routes }) => {
+    .map(({ session, routes, prefix }) => {
+      const sent = prefix === undefined ? routes : `${routes} ${prefix}`;
       const { name: peer, vrf } = keyParts(session);
       return {
-        problem: `${name} would advertise ${routes} to the external peer ${session}`,
+        problem: `${name} would advertise ${sent} to the external peer ${session}`,
         statements: [statedName(peer, vrf)],
         isGain: true,
       };

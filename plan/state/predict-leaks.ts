@@ -15,7 +15,10 @@ export interface Exposure {
   readonly isNew: boolean;
 }
 
-export interface Leak extends Pick<Exposure, "session" | "routes"> {
+export interface Leak extends Pick<Exposure, "session"> {
+  readonly routes: Exposure["routes"] | "its management subnet";
+  /** Only of the management subnet, which a new session would get. */
+  readonly prefix?: string;
   /** For a new session or address family: the external peers whose routes it would get. */
   readonly sources?: readonly string[];
 }

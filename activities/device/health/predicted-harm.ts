@@ -4,6 +4,7 @@ import { sessionOf } from "../../../analysis/health/change-reach.ts";
 import { type Setting, changedSettings } from "../../../analysis/health/changed-settings.ts";
 import { writtenRoutes } from "../../../analysis/health/deleted-prefixes.ts";
 import { subjectsDown } from "../../../analysis/health/expected-state.ts";
+import { managementLeaks } from "../../../analysis/health/management-leaks.ts";
 import type { PlannedChange } from "../../../analysis/health/plan-checks.ts";
 import {
   keptSubnets,
@@ -40,7 +41,7 @@ const NO_HARM: Harm = { losses: [], leaks: [], aggregates: [], notes: [] };
 
 /** None for a device whose tables are unreadable: the check then decides. `ofPolicy` are the losses by its changed filters. */
 export async function predictedHarm(
-  { connection, observed, knowledge }: SectionRequest,
+  { connection, observed, knowledge, access }: SectionRequest,
   { expected: after, operations, routing = [] }: DevicePlan,
   section: PlanSection,
   ofPolicy: readonly RouteLoss[],
@@ -55,13 +56,14 @@ export async function predictedHarm(
   const aggregates = newAggregates(listed);
   const needsLists = Object.values({ ...removals, aggregates }).some((each) => each.length > 0);
   const exposed = withoutInternal(exposures(settings, routing), change);
-  if (!needsLists && exposed.length === 0) return NO_HARM;
+  const ofManagement = managementLeaks(change, routing, access.address);
+  if (!needsLists && exposed.length === 0) return { ...NO_HARM, leaks: ofManagement };
   const read = new StateRead(await readTables(connection, change, { describe: errorText, countsOnly: !needsLists }));
   const addsSession = subjectsDown({ ...change, before: after, after: observed.tree }).sessions.length > 0;
   const losses = predictLosses(read, removals, { addsSession, listsPrefixes, keptSubnets: keptSubnets(change) });
   return {
     losses: withPeerAs(losses, change),
-    leaks: predictLeaks(read, exposed),
+    leaks: [...predictLeaks(read, exposed), ...ofManagement],
     aggregates: foreignAggregates(read, aggregates),
     notes: removals.forwards.flatMap(({ name }) => overrideNote(read, name)),
   };
