@@ -172,6 +172,13 @@ describe("an exclusive list", () => {
     expect(await refusals(lab, ...template([], computed, { ...members, value: [] }))).toBe("");
   });
 
+  test.each(["NTP", "DNS", "Syslog"])("of %s servers is never emptied by a resource's expression", async (kind) => {
+    const [definition, service] = template([]);
+    const resources = [{ kind, exclusive: true, spec: { servers: "${params.servers}" } }];
+    const documents = [{ ...definition, rules: undefined, resources }, service!];
+    expect(await refusals(await withServer(), ...documents)).toContain("must not be empty");
+  });
+
   test("may stay empty", async () => {
     const lab = Object.assign(await emptyLab("junos"), { isGuarded: true });
     expect(await refusals(lab, ...template([], loop))).toBe("");
