@@ -167,7 +167,7 @@ export const AREAS: readonly Area[] = [
   {
     name: "links",
     sources: ["analysis/links/**", ...nouns("links"), "{activities/device,server/delivery/plans/planning}/link-*"],
-    tests: [...tests("pipeline", "links links-slips"), ...tests("peers", "link-facts")],
+    tests: [...tests("pipeline", "broken-references links links-slips"), ...tests("peers", "link-facts")],
     story: tests("pipeline", "links"),
   },
   {

@@ -17,7 +17,7 @@ import { inVrf, keyParts } from "./totals.ts";
 
 type NamedTables = Pick<DeviceTables, "name" | "tables">;
 
-export const STATEMENT_FORMS = "PREFIX[@VRF], PEER[@VRF] or [DEVICE:]PORT";
+export const STATEMENT_FORMS = "PREFIX[@VRF], PEER[@VRF], [DEVICE:]PORT or an object in use, such as VLAN-30";
 export const GAIN_FORMS = "PREFIX[@VRF] or PEER[@VRF]";
 
 const NOTHING_LEFT = TABLE_NAMES.map((name) => ({ name, rows: [], lists: [] }));

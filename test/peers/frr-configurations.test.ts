@@ -40,7 +40,11 @@ async function byTenure(router, text) {
     // A later router may get the same port.
     onTestFinished(() => cli.ok(`device remove ${names.get(router)}`));
   }
-  const planned = await cli.tenure(`load ${names.get(router)} @ --replace / --json`, text);
+  const load = `load ${names.get(router)} @ --replace / --json`;
+  const first = await cli.tenure(load, text);
+  // Some files name a route map or list that they do not define.
+  const statements = first.code === 0 ? null : first.text.match(/ --expect-loss [\w.:/-]+/gu);
+  const planned = statements === null ? first : await cli.tenure(load + [...new Set(statements)].join(""), text);
   if (planned.code !== 0) return { isSuccess: false, report: planned.text };
   const plan = JSON.parse(planned.out);
   // A plan without changes needs no approval.

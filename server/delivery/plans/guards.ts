@@ -60,6 +60,7 @@ import { closedAtFence, closedInPreflight, closedAtStart } from "../calendars/ca
 import { reservedReasons, reservedAtStart } from "../procedures/run/reservations.ts";
 import { refuseUnsafeStep } from "../procedures/run/step-guard.ts";
 import { sectionsInUse } from "../../inventory/dialects/present-section.ts";
+import { refuseBrokenReferences } from "./planning/broken-references.ts";
 import { refuseBrokenLinks } from "./planning/link-problems.ts";
 import { refuseRouteLosses } from "./planning/route-warnings.ts";
 import { writtenSections } from "../../base/stored/stored-plan.ts";
@@ -172,6 +173,7 @@ const GUARDS: Readonly<Record<string, Guard>> = {
   },
   saving: { refusePlanned: refuseUnsavablePlan },
   managementAccess: { refusePlanned: (_, planned) => refuseUnguardedManagement(planned) },
+  references: { refusePlanned: refuseBrokenReferences },
   // The device worker refuses a new plan, with `requireSafetySettings`.
   profilePaths: { blockedBy: unusableProfiles },
   impact: { staleBecause: impactStaleness },

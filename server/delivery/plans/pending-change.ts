@@ -6,6 +6,7 @@ import type { PutCommit } from "../../../contract/commit.ts";
 import type { ListedRoutes } from "../../../contract/planned-devices.ts";
 import type { PlanOptions } from "../../../contract/workflows.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
+import type { DeviceBreaks } from "../../../plan/state/broken-references.ts";
 import type { SectionRisk } from "../../../plan/text/write-text.ts";
 import type { RevisionBody } from "../../../services/desired-state.ts";
 import type { PlannedWrites } from "../transactions/paused-writes.ts";
@@ -20,7 +21,7 @@ export interface PreparedDocuments {
   readonly anyDevice: string | undefined;
 }
 
-export interface SectionOutline extends SectionRisk {
+export interface SectionOutline extends SectionRisk, DeviceBreaks {
   readonly device: string;
   readonly section: string;
   readonly operations: number;

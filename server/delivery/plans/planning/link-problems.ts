@@ -1,13 +1,11 @@
 /** Compares both ends of the links that a plan changes. */
 import { type LinkProblem, linkProblems } from "../../../../analysis/links/broken-links.ts";
 import type { StorePlanRequest } from "../../../../contract/activities/plan.ts";
-import type { ProposalDocument } from "../../../../contract/documents.ts";
-import { sharedDocument } from "../../../../graph/documents/shared-documents.ts";
 import { counted } from "../../../../plan/text/value-text.ts";
 import type { PlanLinks } from "../../../intent/links/plan-links.ts";
 import type { ServerContext } from "../../../inventory/server-context.ts";
 import type { PlannedChange } from "../pending-change.ts";
-import { refuseUnstatedLosses } from "./unstated-losses.ts";
+import { refuseNewLosses } from "./unstated-losses.ts";
 
 const SHOWN_PROBLEMS = 20;
 
@@ -26,14 +24,7 @@ export async function findLinkProblems(
 
 export async function refuseBrokenLinks(context: ServerContext, { request, links }: PlannedChange): Promise<void> {
   const losses = links.flatMap(({ problem, statement }) => (statement ? { problem, statements: [statement] } : []));
-  if (losses.length > 0 && !(await restoresEarlierState(context, request))) refuseUnstatedLosses(request, losses);
-}
-
-/** It undoes drift, completes a change that is committed, or restores a version. */
-async function restoresEarlierState({ read }: ServerContext, { proposal }: StorePlanRequest): Promise<boolean> {
-  return (
-    proposal === undefined || (await sharedDocument<ProposalDocument>(read, proposal)).restoredVersion !== undefined
-  );
+  await refuseNewLosses(context, request, losses);
 }
 
 export function linkNotices(problems: readonly LinkProblem[]): readonly string[] {

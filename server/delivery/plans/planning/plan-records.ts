@@ -11,6 +11,7 @@ import { sharedDocument } from "../../../../graph/documents/shared-documents.ts"
 import { planRequirement } from "../consent/plan-requirement.ts";
 import { type PlanHeader, headerDocument, planHeader } from "../../../../plan/documents/plan-document.ts";
 import type { PutNotes } from "../../../../plan/documents/difference.ts";
+import { brokenReferences } from "../../../../plan/state/broken-references.ts";
 import type { RevisionBody } from "../../../../services/desired-state.ts";
 import { changedStatuses, statusChanges, withFiles } from "./status-changes.ts";
 import { canonicalText, readFormat } from "../../../../graph/documents/typed-documents.ts";
@@ -236,7 +237,8 @@ async function reviewSections(
     if ((options.agent ?? options.late) === undefined) await recordDriftAtPlanning(context, direction, document);
     const { impact, write, cli, effects } = document;
     const sessionRisk = effects?.find(({ kind }) => kind === "session")?.message;
-    outlines.push({ device, name, section, operations, impact, write, sessionRisk, unsure: cli?.unsure });
+    const breaks = brokenReferences(effects ?? []);
+    outlines.push({ device, name, section, operations, impact, write, sessionRisk, breaks, unsure: cli?.unsure });
   }
   return outlines;
 }

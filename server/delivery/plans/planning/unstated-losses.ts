@@ -1,10 +1,13 @@
 /** Refuses a plan whose harm is known beforehand, until its request states the loss. */
 import type { StorePlanRequest } from "../../../../contract/activities/plan.ts";
 import { FailureType } from "../../../../contract/failure.ts";
+import type { ProposalDocument } from "../../../../contract/documents.ts";
+import { sharedDocument } from "../../../../graph/documents/shared-documents.ts";
 import type { UnstatedLoss } from "../../../../plan/filters/route-warnings.ts";
 import { type Reason, fewReasons } from "../../../../plan/review/reason.ts";
 import { RefusedError } from "../../../base/refused-error.ts";
 import { commitOf } from "../../../base/stored/origins.ts";
+import type { ServerContext } from "../../../inventory/server-context.ts";
 
 type Request = Pick<StorePlanRequest, "options" | "submission" | "follows">;
 
@@ -20,6 +23,17 @@ function mustStateLosses({ options, submission, follows }: Request): boolean {
     options.late === undefined &&
     options.step === undefined
   );
+}
+
+/** Refuses no plan that undoes drift, completes a change that is committed, or restores a version. */
+export async function refuseNewLosses(
+  { read }: ServerContext,
+  request: StorePlanRequest,
+  losses: readonly UnstatedLoss[],
+): Promise<void> {
+  if (losses.length === 0 || request.proposal === undefined) return;
+  const { restoredVersion } = await sharedDocument<ProposalDocument>(read, request.proposal);
+  if (restoredVersion === undefined) refuseUnstatedLosses(request, losses);
 }
 
 /** Throws RefusedError, with one reason for each statement that is missing. */

@@ -1,0 +1,30 @@
+/** A plan that leaves configuration without the object that it names is refused until the request states that. */
+import { afterAll, expect, test } from "vitest";
+import { switchSite } from "../support/cli/switch-site.ts";
+
+const { site, cli, added } = await switchSite();
+afterAll(() => site.stop());
+
+const PORT = "interface GigabitEthernet0/1\n switchport mode access";
+const IN_USE = `vlan 40\n${PORT}\n switchport access vlan 40`;
+const APPLIED = /^applied/u;
+
+test("a VLAN in use is deleted only with a statement, or together with its use", async () => {
+  await added("used", IN_USE);
+  for (const line of ["delete used vlan 40", "load used @", "load used @ --no-check --expect-loss VLAN-4"])
+    expect(await cli.tenure(line, "no vlan 40"), line).toMatchObject({
+      code: 1,
+      text: expect.stringMatching(/used: VLAN 40 is removed, but is still used by .* --expect-loss VLAN-40$/mu),
+    });
+  await cli.plan("load used @", `no vlan 40\n${PORT}\n no switchport access vlan`);
+  expect(await cli.apply("load used @ --expect-loss VLAN-40", "no vlan 40")).toMatch(APPLIED);
+  expect(await cli.apply("load used @", "vlan 50"), "an earlier break").toMatch(APPLIED);
+});
+
+test("a revert and a restore need no statement", async () => {
+  await added("back", `${PORT}\n switchport access vlan 40`);
+  const created = await cli.plan("load back @", "vlan 40");
+  await site.apply(created);
+  expect(await cli.ok("device restore back --version 1")).toContain("is still used by");
+  expect(await cli.apply(`plan revert ${created.plan}`)).toMatch(APPLIED);
+});
