@@ -139,12 +139,7 @@ async function storeRound(
 async function storeChange(context: RequestContext, change: StepChange, options: PlanOptions): Promise<Submission> {
   if (change.kind === "put") {
     const files = change.files.map(({ name, text }) => ({ name, text }));
-    const submission = {
-      format: "tenure-submission/1",
-      files,
-      onlyDevice: change.device,
-      keepsOverrides: true,
-    } as const;
+    const submission = { format: "tenure-submission/1", files, onlyDevice: change.device } as const;
     return { kind: "put", document: await storeSubmission(context, submission) };
   }
   const { devices, edit } = change;
