@@ -297,6 +297,16 @@ test("a pull request that alters a withdrawn commit fails before its merge, unti
   expect(mtuOn(r1)).toBeUndefined();
 });
 
+test("a merge group that alters a held commit fails", async () => {
+  const { forge, job, open, submit } = await lab();
+  const held = await submit(mtu("uplink", 9000), windowAt(3));
+  const { number } = await open(mtu("uplink", 9100));
+  const { sha, ref } = forge.repository.enqueue(number, "squash");
+  await job("plan", sha, { pullRequest: number, mergeGroup: ref, head: forge.repository.pulls[number - 1].head });
+  const status = (await forge.statuses(sha)).find(({ context }) => context.includes("plan"));
+  expect(status).toMatchObject({ state: "failure", description: expect.stringContaining(`plan ${held.plan}`) });
+});
+
 test("a pull request that removes a service waits for the held one that takes over its node", async () => {
   const { r1, submit } = await lab();
   await submit(mtu("old", 2000));

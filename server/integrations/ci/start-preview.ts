@@ -5,7 +5,7 @@ import { RequestError, conflict } from "../../base/request-error.ts";
 import type { CiContext } from "./ci-context.ts";
 import type { CiJob } from "./ci-log.ts";
 import { groupCheckout } from "./merge-group.ts";
-import { previewJob } from "./previews/preview-job.ts";
+import { previewAncestors, previewJob } from "./previews/preview-job.ts";
 import { publish } from "./publish.ts";
 import { commitLink, newJob, submitJob } from "./submit-job.ts";
 import type { Checkout } from "../../../contract/api/ci/commits.ts";
@@ -33,7 +33,9 @@ export async function startPreview(context: CiContext, request: CiPlanRequest, a
     if (!(error instanceof RequestError)) throw error;
   }
   const commit = () => previewCommit(context, { checkout, directory }, pull);
-  const started = isMergeGroup ? job : await previewJob(context, job, pull, checkout);
+  const started = isMergeGroup
+    ? { ...job, ancestors: previewAncestors(context, job, checkout) }
+    : await previewJob(context, job, pull, checkout);
   return submitJob(context, started, { content, checkout, commit, pull, actor, draft: true });
 }
 

@@ -16,13 +16,19 @@ export async function previewJob(
   pull: PullRequest,
   checkout: Checkout,
 ): Promise<CiJob> {
-  const unapplied = unappliedJobs(context, job.directory);
-  const earlier = unapplied.filter(({ commit }) => checkout.ancestors.includes(commit.id)).at(-1);
+  const earlier = unappliedJobs(context, job.directory)
+    .filter(({ commit }) => checkout.ancestors.includes(commit.id))
+    .at(-1);
   return {
     ...job,
     ...(await authorshipOf(context, pull, checkout, earlier)),
-    ancestors: [...checkout.ancestors.slice(0, RECENT_COMMITS), ...unapplied.map(({ commit }) => commit.id)],
+    ancestors: previewAncestors(context, job, checkout),
     revision: await context.store.currentRevision(),
     inventory: await inventoryDigest(context.store),
   };
+}
+
+export function previewAncestors(context: CiContext, { directory }: CiJob, checkout: Checkout): readonly string[] {
+  const unapplied = unappliedJobs(context, directory).map(({ commit }) => commit.id);
+  return [...checkout.ancestors.slice(0, RECENT_COMMITS), ...unapplied];
 }
