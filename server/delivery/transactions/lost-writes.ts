@@ -14,6 +14,7 @@ import { type Item, itemsEqualButTypes } from "../../../model/item.ts";
 import type { DataTree } from "../../../model/tree.ts";
 import { touchedBy } from "../../../plan/apply/touched.ts";
 import { heldState, verifyExpected } from "../../../plan/apply/verify-change.ts";
+import { writtenSecrets } from "../../../plan/device/secrets/written-secrets.ts";
 import { operationsFromDocuments } from "../../../plan/documents/operation-json.ts";
 import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import { isAdoptedDrift } from "../../../plan/finding.ts";
@@ -172,8 +173,11 @@ async function dropByItems(
   const base = await loadSectionBase(context.read, await context.schemaOf(section.moduleSet), section);
   const [before, after] = [itemsByPath(base.planned), itemsByPath(base.expected)];
   const live = itemsByPath(await loadTree(context.read, schema, observed.content));
-  const changed = [...new Set([...before.keys(), ...after.keys()])].filter((path) => !agreeAt(path, before, after));
-  if (changed.every((path) => agreeAt(path, live, after))) return undefined;
+  const secrets = new Set(writtenSecrets(base.operations).map(({ path }) => path));
+  const paths = new Set([...before.keys(), ...after.keys()]).difference(secrets);
+  const changed = [...paths].filter((path) => !agreeAt(path, before, after));
+  // A device may hash a secret or report a default, so only an earlier value shows that it lacks the change.
+  if (!changed.some((path) => agreeAt(path, live, before))) return undefined;
   return { kind: "dropped", isPrevious: changed.every((path) => agreeAt(path, live, before)) };
 }
 
