@@ -164,12 +164,45 @@ test("a pull brings in the put of a copy from another directory", async () => {
   expect(await readFile(join(lab.path, "port.yaml"), "utf8")).toContain("mtu: 3000");
 });
 
-test("an upgrade and a procedure's put keep an override of another node", async () => {
-  const { lab, template, port, putAlone, mtu } = await withContact("upgraded");
+test("a procedure's put undoes the edit of an earlier step", async () => {
+  const { service, mtu } = await directory("restored");
+  const steps = [{ set: { device: "restored", path: MTU, value: 1400 } }, { put: "port.yaml" }];
+  await site.apply(await procedureLab(site).create({ steps }, { "port.yaml": JSON.stringify(service(2000)) }));
+  expect(mtu()).toBe("2000");
+});
+
+test("a single file with an earlier edit of a service from the API is refused, and its hint is an export", async () => {
+  const { lab, service, mtu } = await directory("unfiled");
+  const other = (value: number) => service(value, { name: "api" });
+  const put = ["service", "put", `${lab.path}/api.yaml`];
+  await lab.apply("service", "remove", "unfiled");
+  for (const value of [2100, 2200, 2300]) await edit(other(value));
+  for (const value of [2100, 2200]) {
+    await lab.write("api.yaml", other(value));
+    const refusal = await lab.tenure(1, ...put);
+    expect(refusal).toMatch(/its file would undo that.*service\sexport\sapi/su);
+    expect(refusal).not.toMatch(/tenure\spull/u);
+  }
+  await lab.write("api.yaml", other(2400));
+  await lab.apply(...put);
+  expect(mtu()).toBe("2400");
+});
+
+test("an edited template that no service uses replaces a newer put once it is put alone", async () => {
+  const { lab, definition, putAlone } = await directory("unused");
+  const spare = (value?: string, version = "1") => ({ ...definition(value), name: "spare", version });
+  await lab.write("spare.yaml", spare());
+  await lab.put();
+  await putAlone(spare("${params.mtu + 1}"));
+  await lab.write("spare.yaml", spare(undefined, "2"));
+  expect(await lab.refusedPut()).toMatch(/put\sthat\sfile\salone\sfirst/u);
+  await lab.apply("service", "put", `${lab.path}/spare.yaml`);
+  await lab.tenure(0, "service", "put", lab.path, "--preview");
+});
+
+test("an upgrade keeps an override of another node", async () => {
+  const { lab, template, putAlone, mtu } = await withContact("upgraded");
   await lab.apply("set", "upgraded", MTU, "1400");
-  const files = { "port.yaml": JSON.stringify(port(2000, "b")) };
-  await site.apply(await procedureLab(site).create({ steps: [{ put: "port.yaml" }] }, files));
-  expect(mtu()).toBe("1400");
   await putAlone({ ...template(undefined, "noc"), version: "2" });
   await lab.apply("service", "upgrade", "upgraded", "upgraded", "--to", "2");
   expect(mtu()).toBe("1400");

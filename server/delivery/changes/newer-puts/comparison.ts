@@ -49,13 +49,17 @@ export async function isOwnPut(
   if (isSubmitted(put, place.directory)) return put.commit !== undefined || commit === undefined;
   if (put.directories !== undefined || put.commit === undefined || commit === undefined) return false;
   if (!(await coveredCommits(history, commit)).has(put.commit.link.id)) return false;
-  return hasFile(history, put, place);
+  return (await filesAt(history, put, place)).length > 0;
 }
 
-/** Whether a put of single files has this file of a directory. */
-export async function hasFile(history: GraphStore, put: PlannedPut, place: FilePlace): Promise<boolean> {
+/** The files of a put of single files that are this file of a directory, in any checkout. */
+export async function filesAt(
+  history: GraphStore,
+  put: PlannedPut,
+  place: FilePlace,
+): Promise<SubmissionDocument["files"]> {
   const { files = [] } = (await readableSubmission(history, put.document)) ?? {};
-  return files.some(({ name, directory = "" }) => isFileAt({ name, directory }, place));
+  return files.filter(({ name, directory = "" }) => isFileAt({ name, directory }, place));
 }
 
 export function newerPut(name: string, decision: RevisionFacts, remedy: FileRemedy): Difference {

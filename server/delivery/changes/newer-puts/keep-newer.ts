@@ -106,7 +106,7 @@ async function lostEdits(
 ): Promise<readonly LostEdit[]> {
   if (asksRepair(comparison, file.name)) return [];
   const version = await unlessPruned(filedVersion(comparison.history, service, filed, comparison.deviceNames));
-  return (await undoesEdit(comparison, file, service, version)) ? [{ file, decision }] : [];
+  return (await undoesEdit(comparison, file, service, version)) ? [{ file, decision, sources: ["pull"] }] : [];
 }
 
 /** Such a file is always put, so it loses a newer edit even if it is unchanged. */
@@ -123,8 +123,9 @@ async function lostBySingleFiles(
     await breathe();
     if (!onDisk.has(file.position.source) || asksRepair(comparison, file.name)) continue;
     const edits = await unlessPruned(newerEdits(comparison, file));
-    if (edits !== undefined && (await undoesEdit(comparison, file, edits.service, edits.filed)))
-      lost.push({ file, decision: edits.decision, isAlone: true });
+    if (edits === undefined || !(await undoesEdit(comparison, file, edits.service, edits.filed))) continue;
+    const isRecorded = sources.history.originFiles.table.services?.some(({ name }) => name === edits.service.name);
+    lost.push({ file, decision: edits.decision, sources: isRecorded ? ["pull", "export"] : ["export"] });
   }
   return lost;
 }

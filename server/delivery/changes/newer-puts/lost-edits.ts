@@ -19,8 +19,8 @@ import type { UnfiledDiagnosticCode } from "./unfiled-services.ts";
 export interface LostEdit {
   readonly file: InstanceDocument;
   readonly decision: RevisionFacts;
-  /** The file is put without its directory. */
-  readonly isAlone?: true;
+  /** The commands that can give the file that edit. A pull needs a record of the service's directory. */
+  readonly sources: readonly ("pull" | "export")[];
 }
 
 interface Documents {
@@ -56,9 +56,13 @@ export function refuseLostEdits(lost: readonly LostEdit[], explanations: readonl
   if (errors.length > 0) throw refusal(errors);
 }
 
-function lostEditError({ file: { name, position }, decision, isAlone }: LostEdit): Diagnostic<UnfiledDiagnosticCode> {
-  const byHand = isAlone ? `, or copy it from tenure service export ${name} --out NEW_DIR` : "";
-  const remedy = `add that change to the file with tenure pull DIR${byHand}; to undo it, add --repair ${name}`;
+function lostEditError({ file: { name, position }, decision, sources }: LostEdit): Diagnostic<UnfiledDiagnosticCode> {
+  const ways = {
+    pull: "with tenure pull DIR",
+    export: `from the output of tenure service export ${name} --out NEW_DIR`,
+  };
+  const how = sources.map((source) => ways[source]).join(", or ");
+  const remedy = `add that change to the file ${how}; to undo it, add --repair ${name}`;
   return notPulled(`service ${name}`, position, decision, remedy);
 }
 

@@ -10,7 +10,7 @@ import { unlessPruned } from "../../../base/stored/stored-plan.ts";
 import { refusal } from "../../../inventory/compile-context.ts";
 import { revisionFacts } from "../../../intent/history/revision-facts.ts";
 import { definitionDigest } from "../../../intent/changes/put-definitions.ts";
-import { type Comparison, hasFile, isOwnPut, newerPut } from "./comparison.ts";
+import { type Comparison, filesAt, isOwnPut, newerPut } from "./comparison.ts";
 import type { FilePlace } from "./file-location.ts";
 import { decidingPut } from "./last-files.ts";
 import { lacksField, notPulled } from "./lost-edits.ts";
@@ -40,10 +40,12 @@ export async function newerDefinition(
   throw refusal([notPulled(documentLabel(given.name), given.position, decision, remedyFor(comparison, given.name))]);
 }
 
-/** Whether the revision put this file alone. Its author may take that edit back. */
-async function cameFrom({ history }: Comparison, decision: RevisionFacts, place: FilePlace): Promise<boolean> {
+/** Whether the revision put this file alone. Its author may take that edit back, but a commit from another checkout may not. */
+async function cameFrom({ history, commit }: Comparison, decision: RevisionFacts, place: FilePlace): Promise<boolean> {
   const put = await decidingPut(history, decision);
-  return put !== undefined && put.directories === undefined && hasFile(history, put, place);
+  if (put === undefined || put.directories !== undefined) return false;
+  const files = await filesAt(history, put, place);
+  return files.some(({ directory }) => commit === undefined || directory === place.directory);
 }
 
 async function storedData({ history }: Comparison, document: string): Promise<DataMap> {
@@ -51,11 +53,10 @@ async function storedData({ history }: Comparison, document: string): Promise<Da
 }
 
 function remedyFor({ services, submission }: Comparison, name: string): string {
-  const user = services
-    .values()
-    .find(
-      (each) => isSubmitted(submission, each.details?.origin) && documentsOf(each).some((used) => used.name === name),
-    );
-  const option = user === undefined || user.paused ? "--repair" : `--repair ${user.name}`;
-  return `add that change to the file with tenure pull DIR; to undo it, add ${option}`;
+  const own = [...services.values()].filter(({ details }) => isSubmitted(submission, details?.origin));
+  const user = own.find((each) => !each.paused && documentsOf(each).some((used) => used.name === name));
+  // A pull needs a service of the directory, and a bare --repair would also undo every override and all drift.
+  const pull = own.length === 0 ? "" : " with tenure pull DIR";
+  const undo = user === undefined ? "put that file alone first" : `add --repair ${user.name}`;
+  return `add that change to the file${pull}; to undo it, ${undo}`;
 }

@@ -1,4 +1,5 @@
 /** A file that is put alone may have no record, so the history says which edits in the console or the API it may lack. */
+import type { FiledService } from "../../../../graph/access/origin-files-log.ts";
 import type { RevisionFacts } from "../../../../plan/documents/revision-facts.ts";
 import type { ServiceState } from "../../../../services/desired-state.ts";
 import type { InstanceDocument } from "../../../../services/documents/document-types.ts";
@@ -12,29 +13,33 @@ interface NewerEdits {
   readonly service: ServiceState;
   /** That of the last edit. */
   readonly decision: RevisionFacts;
-  /** The service as a file last had it. */
+  /** The service as a file last had it, or else as it was created. */
   readonly filed: ServiceState;
 }
 
 /** Undefined unless the file differs from its service, and edits have followed the service's last file. */
 export async function newerEdits(comparison: Comparison, file: InstanceDocument): Promise<NewerEdits | undefined> {
-  const { services, history, deviceIds, deviceNames } = comparison;
+  const { services, history, deviceIds } = comparison;
   const service = services.get(file.name) ?? services.get(file.renamedFrom?.name ?? "");
-  if (service === undefined || hasFiledDocument(service, filedService(file, "", deviceIds), deviceNames))
-    return undefined;
-  const filed = await beforeEdits(comparison, service);
+  if (service === undefined) return undefined;
+  const filed = await beforeEdits(comparison, service, filedService(file, "", deviceIds));
   if (filed === undefined || filed === service) return undefined;
   return { service, filed, decision: (await documentDecision(history, service)).decision };
 }
 
-/** Undefined if no file is known to have had the service. */
-async function beforeEdits(comparison: Comparison, service: ServiceState): Promise<ServiceState | undefined> {
+/** Undefined if the history was pruned. */
+async function beforeEdits(
+  comparison: Comparison,
+  service: ServiceState,
+  file: FiledService,
+): Promise<ServiceState | undefined> {
   const { history, deviceNames } = comparison;
+  if (hasFiledDocument(service, file, deviceNames)) return service;
   const recorded = history.originFiles.table.services?.findLast(({ name }) => name === service.name);
   if (recorded !== undefined && hasFiledDocument(service, recorded, deviceNames)) return service;
   const { decision, before } = await documentDecision(history, service);
-  if (!(await isEdit(comparison, decision))) return service;
-  return typeof before === "object" ? beforeEdits(comparison, before) : undefined;
+  if (before === "none" || !(await isEdit(comparison, decision))) return service;
+  return before === "unknown" ? undefined : beforeEdits(comparison, before, file);
 }
 
 /** A form, an agent or a script sends documents that are in no directory. */
