@@ -4,6 +4,7 @@
  */
 import { itemsOf } from "../../codec/items.ts";
 import type { Item } from "../../model/item.ts";
+import { formatInstancePath, isInSubtree } from "../../model/path.ts";
 import { pathText } from "../../model/tree.ts";
 import { prefixContains } from "../../model/values/address-bits.ts";
 import { canonicalPrefix } from "../../model/values/canonical-address.ts";
@@ -22,6 +23,8 @@ interface Subnet {
   readonly vrf: string | undefined;
 }
 
+const REDISTRIBUTION = /bgp.*redistribute.*connected|table-connection.*DIRECTLY_CONNECTED.*BGP/u;
+
 export function managementLeaks(
   change: PlannedChange,
   routing: readonly RoutingChange[],
@@ -29,7 +32,7 @@ export function managementLeaks(
 ): readonly Leak[] {
   const added = routing.filter(({ isNew }) => isNew === true);
   const subnet = added.length === 0 ? undefined : managementSubnet(change, address);
-  if (subnet === undefined || !redistributesConnected(change, subnet.vrf)) return [];
+  if (subnet === undefined || !redistributesConnected(change, subnet)) return [];
   const { prefix, vrf } = subnet;
   const external = readFacts(change.after, change.profile)
     .peers.filter(({ localAs, peerAs }) => localAs !== undefined && peerAs !== undefined && localAs !== peerAs)
@@ -58,17 +61,28 @@ function managementSubnet({ after, profile }: PlannedChange, address: string | u
   return subnets.find(({ prefix }) => splitPrefix(prefix).length < (ipVersionOf(prefix) === "ipv4" ? 32 : 128));
 }
 
-function redistributesConnected({ schema, profile, before, after }: PlannedChange, vrf: string | undefined): boolean {
+function redistributesConnected({ schema, profile, before, after }: PlannedChange, subnet: Subnet): boolean {
   const family = familyFor(schema, profile);
-  const processes = family === undefined ? [] : new ConfigChange(family, before, after).of("BGP").after.values();
-  const isRedistributed = [...processes].some(
-    (each) => each.vrf === vrf && each.spec?.redistribute.includes("connected") === true,
+  const processes = family === undefined ? [] : [...new ConfigChange(family, before, after).of("BGP").after.values()];
+  const process = processes.find(({ vrf }) => vrf === subnet.vrf);
+  if (process === undefined) return false;
+  // The node of the default VRF may contain those of the others.
+  const innermostFirst = processes
+    .flatMap((owner) => owner.paths.map((path) => ({ owner, text: formatInstancePath(path) })))
+    .toSorted((a, b) => b.text.length - a.text.length);
+  const own = itemsOf(after).filter(
+    ({ path }) =>
+      REDISTRIBUTION.test(path) &&
+      /ipv6/iu.test(path) === (ipVersionOf(subnet.prefix) === "ipv6") &&
+      innermostFirst.find(({ text }) => isInSubtree(path, text))?.owner === process,
   );
-  return isRedistributed && !itemsOf(after).some(limitsRedistribution);
+  // The spec lacks a source that only one address family has.
+  const isUnread = process.unreadFields?.["redistribute"] !== undefined;
+  const isRedistributed = process.spec?.redistribute.includes("connected") === true || (isUnread && own.length > 0);
+  return isRedistributed && !own.some(limitsRedistribution);
 }
 
 /** Such a policy is not evaluated, so it may withhold the subnet. */
 function limitsRedistribution(item: Item): boolean {
-  const text = `${item.path} ${"value" in item ? pathText(item.value) : ""}`;
-  return /bgp.*redistribute.*connected.*route-map|table-connection.*DIRECTLY_CONNECTED.*BGP.*import-policy/u.test(text);
+  return /route-map|import-policy/u.test(`${item.path} ${"value" in item ? pathText(item.value) : ""}`);
 }

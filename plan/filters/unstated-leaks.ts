@@ -37,7 +37,7 @@ function unstatedSessions(device: DeviceLeaks, stated: readonly string[]): Unsta
       const { name: peer, vrf } = keyParts(session);
       return {
         problem: `${name} would advertise ${sent} to the external peer ${session}`,
-        statements: [statedName(peer, vrf)],
+        statements: [statedName(prefix ?? peer, vrf)],
         isGain: true,
       };
     });

@@ -19,11 +19,17 @@ function problems(change, terms = {}, expectGain?: readonly string[]): readonly 
   return unstatedLeaks({ name: "r1", leaks, managed: [], ...terms }, expectGain).map(({ problem }) => problem);
 }
 
-function newPeer({ length = 24, source = "connected", permitted = "10.0.0.0/8 le 32", peerAs = 64511 } = {}) {
+function newPeer({
+  length = 24,
+  source = "connected",
+  permitted = "10.0.0.0/8 le 32",
+  peerAs = 64511,
+  other = "",
+} = {}) {
   const config = `interface eth0\n ip address ${ADDRESS}/${length}
 ip prefix-list OUT seq 5 permit ${permitted}
 route-map SOME permit 10\n match interface lo
-router bgp 64500\n address-family ipv4 unicast\n  redistribute ${source}\n`;
+${other}router bgp 64500\n address-family ipv4 unicast\n  redistribute ${source}\n`;
   const peer = `  neighbor ${PEER} prefix-list OUT out\n neighbor ${PEER} remote-as ${peerAs}`;
   return { schema: frr.schema, profile: frr.profile, before: frr.read(config), after: frr.read(config + peer) };
 }
@@ -35,7 +41,21 @@ test("it is refused until the request states the peer or the subnet, or the peer
   for (const terms of [{ managed: [PEER] }, { open: [PEER] }]) expect(problems(change, terms)).toEqual([]);
 });
 
+test("the refusal suggests the subnet, which allows no other route", () => {
+  const leaks = [{ session: PEER, routes: "its management subnet", prefix: "10.9.0.0/24" }] as const;
+  expect(unstatedLeaks({ name: "r1", leaks, managed: [] }, [])).toMatchObject([{ statements: ["10.9.0.0/24"] }]);
+});
+
 test.for([
+  "router bgp 64500\n address-family ipv6 unicast\n  redistribute static\n",
+  "router bgp 64500\n address-family ipv6 unicast\n  redistribute connected route-map SOME\n",
+  "router bgp 64500 vrf red\n address-family ipv4 unicast\n  redistribute connected route-map SOME\n",
+])("another address family or VRF does not lift the refusal: %j", (other) => {
+  expect(problems(newPeer({ other }))).toEqual([PROBLEM]);
+});
+
+test.for([
+  { source: "static", other: "router bgp 64500\n address-family ipv6 unicast\n  redistribute connected\n" },
   { length: 32 },
   { source: "static" },
   { source: "connected route-map SOME" },
