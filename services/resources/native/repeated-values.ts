@@ -31,7 +31,7 @@ const UNIQUE: readonly UniqueValue[] = [
   },
   {
     noun: "virtual address",
-    path: /[/:](?:vrrp|standby)(?!.*(?:track|peer))/u,
+    path: /[/:](?:vrrp|standby|glbp)(?!.*(?:track|peer))/u,
     value: /^(?:\d+(?:\.\d+){3}|(?!fe80:)[\da-f]*:[\da-f]*:[\da-f:]*)$/u,
     scope: "vrf",
   },
@@ -53,7 +53,9 @@ function repetitionAt(draft: DeviceDraft, edit: ResourceEdit, path: string): Dia
   const unique = UNIQUE.find((each) => each.path.test(node));
   if (unique === undefined) return undefined;
   const valueIn = (item: Item | undefined): string | undefined =>
-    valuesOf(item).find((each) => unique.value.test(each));
+    valuesOf(item)
+      .map((each) => each.toLowerCase().replace(/\/\d+$/u, ""))
+      .find((each) => unique.value.test(each));
   const value = valueIn(draft.item(path)?.item);
   if (value === undefined || value === valueIn(draft.base.items.get(path)?.item)) return undefined;
   const [firstList = ""] = path.split("[");
@@ -71,7 +73,7 @@ function repetitionAt(draft: DeviceDraft, edit: ResourceEdit, path: string): Dia
 function valuesOf(item: Item | undefined): readonly string[] {
   if (item?.kind === "entry") return item.path.slice(parentPathText(item.path).length).split("'");
   const value = item && itemValue(item);
-  return value?.kind === "plain" ? [value.text.toLowerCase()] : [];
+  return value?.kind === "plain" ? [value.text] : [];
 }
 
 /** The first of `others` that is on another interface of the VRF. An interface that cannot be read is in no known VRF. */

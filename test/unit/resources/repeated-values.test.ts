@@ -49,6 +49,8 @@ test("a VRRP address is unique in a VRF", async () => {
 test.for([
   ["ios", "ip address 10.0.1.2 255.255.255.0\n standby 1 ip 10.0.1.1", "virtual address"],
   ["ios", "ip address 10.0.1.2 255.255.255.0\n vrrp 1 ip 10.0.1.1", "virtual address"],
+  ["ios", "ip address 10.0.1.2 255.255.255.0\n glbp 1 ip 10.0.1.1", "virtual address"],
+  ["ios", "ip address 10.0.1.2 255.255.255.0\n standby version 2\n standby 1 ipv6 2001:DB8::1/64", "virtual address"],
   ["eos", "ip address 10.0.1.2/24\n vrrp 1 ipv4 10.0.1.1", "virtual address"],
   ["eos", "ip address 10.0.1.2/24\n evpn ethernet-segment\n  identifier 0011:2233:4455:6677:8899", "ESI"],
 ] as const)("%s: the copy of a discovered interface with %j is refused", async ([platform, lines, noun]) => {
