@@ -24,6 +24,8 @@ export interface MissingTarget {
   readonly users: readonly PlacedLine[];
   /** Its lines, if the change removes it. */
   readonly removed: readonly InstancePath[];
+  /** A VLAN whose users are all trunks that carry it without naming it. */
+  readonly isOnlyCarried?: boolean;
 }
 
 /** The targets that a change removes while they are in use, or that its new lines name in vain. */
@@ -39,7 +41,12 @@ export function missingTargets(before: DataTree, after: DataTree, roles?: Roles)
 function removedVlans(before: Network, after: Network): readonly MissingTarget[] {
   return [...before.vlans.values()]
     .filter(({ name }) => !after.vlans.has(name))
-    .map(({ name, line }) => ({ name: `VLAN ${name}`, users: after.usersOf(Number(name)), removed: [pathOf(line)] }))
+    .map(({ name, line }) => ({
+      name: `VLAN ${name}`,
+      users: after.usersOf(Number(name)),
+      removed: [pathOf(line)],
+      isOnlyCarried: !after.needs(Number(name)),
+    }))
     .filter(({ users }) => users.length > 0);
 }
 

@@ -147,7 +147,7 @@ export const headerSchema = z.strictObject({
   allowUnrelated: described(flag, "Configuration elsewhere may change between plan and apply."),
   includeDrift: described(flag, "The plan also corrects other drift on its devices."),
   approval: approvalRequirement,
-  expectLoss: optional(texts, "The prefixes, peers and ports whose loss is intended. No check fails for them."),
+  expectLoss: optional(texts, "The prefixes, peers, ports, VLANs, VRFs and filters whose loss is intended."),
   expectGain: optional(
     texts,
     "The prefixes that may be newly advertised, and the external peers that may be sent any.",

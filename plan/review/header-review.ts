@@ -1,5 +1,6 @@
 /** The parts of a review that come from the plan's header: terms, services, a host's goal file. */
 import { subjectNames } from "../text/check-text.ts";
+import { isObjectStatement } from "../state/broken-references.ts";
 import { NEIGHBOR_LIMIT } from "../state/reach.ts";
 import { isPrefixStatement } from "../state/stated-losses.ts";
 import type { PlainJson } from "../documents/plain-json.ts";
@@ -40,7 +41,8 @@ const POLICY_TEXTS = {
 
 export function expectedLossLines(statements: readonly string[] = []): readonly string[] {
   if (statements.length === 0) return [];
-  const supplied = statements.every(isPrefixStatement) ? "" : ", with the prefixes that have no other source";
+  const hasPeerOrPort = statements.some((each) => !isPrefixStatement(each) && !isObjectStatement(each));
+  const supplied = hasPeerOrPort ? ", with the prefixes that have no other source" : "";
   return [`Expected loss: ${statements.join(", ")}${supplied}.`];
 }
 

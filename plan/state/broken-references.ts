@@ -29,6 +29,7 @@ const KINDS: ReadonlySet<string> = new Set([
 ]);
 /** The same objects, as the lines of a CLI device name them. */
 const LINE = /^(?:VLAN|(?:ip )?vrf|route-map|(?:[\w-]+ ){0,2}(?:prefix|access|[\w-]*community)-list) /u;
+const STATEMENT = /^(?:[^:]+:)?(?:VLAN|VRF|ACL|(?:ip-)?vrf|route-map|routing-policy|(?:\w+-)+list)-/u;
 const MAX_STATEMENT = 100;
 const SHOWN_DEVICES = 5;
 
@@ -41,6 +42,11 @@ export function brokenReferences(
     const words = label.match(/[\w.:/-]+/gu) ?? [];
     return { statement: words.join("-").slice(0, MAX_STATEMENT), message };
   });
+}
+
+/** Only for wording: a port could have such a name too. */
+export function isObjectStatement(statement: string): boolean {
+  return STATEMENT.test(statement);
 }
 
 export function unstatedBreaks(

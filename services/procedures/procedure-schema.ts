@@ -58,7 +58,7 @@ const step = z
     checks: checkListSchema.optional().describe("For a change: the health checks of its plan."),
     expectLoss: expectLossSchema
       .optional()
-      .describe("For a change: the prefixes, peers and ports whose loss is intended."),
+      .describe("For a change: the prefixes, peers, ports, VLANs, VRFs and filters whose loss is intended."),
     expectGain: expectGainSchema
       .optional()
       .describe("For a change: the prefixes and peers of intended new advertisements."),

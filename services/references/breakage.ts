@@ -20,6 +20,8 @@ export interface Target {
   readonly object?: NamedObject;
   /** The dialect or the roles of a CLI device know users of it. */
   readonly isLine?: true;
+  /** A VLAN whose users are all trunks that carry it without naming it. */
+  readonly isOnlyCarried?: boolean;
 }
 
 export interface BrokenReference extends DanglingReference, Use {

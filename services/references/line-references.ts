@@ -62,10 +62,12 @@ export function withLineUsers(
 }
 
 /** The lines that the dialect knows come first. A resource that was `found` as a whole is among them. */
-function referencesTo({ name, users, removed }: MissingTarget, found: readonly BrokenReference[]): BrokenReference[] {
+function referencesTo(missing: MissingTarget, found: readonly BrokenReference[]): BrokenReference[] {
+  const { name, users, removed } = missing;
   const [to = []] = removed;
   const key = `${name} ${formatInstancePath(to)}`;
-  const target: Target = { key, kind: "reference", label: name, definition: removed, isLine: true };
+  const isOnlyCarried = missing.isOnlyCarried === true && found.length === 0;
+  const target: Target = { key, kind: "reference", label: name, definition: removed, isLine: true, isOnlyCarried };
   const exact = found.filter(({ isWhole }) => isWhole !== true).map((each) => ({ ...each, target, user: undefined }));
   const byLine = grouped(exact, ({ line = "" }) => line);
   const known = users.map((user): BrokenReference => {

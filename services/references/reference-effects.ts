@@ -68,7 +68,9 @@ function removalEffects(references: readonly BrokenReference[], ownersIn: Owners
     const texts = ordered.map(([user, services]) => withServices(user, [...services]));
     const labels = ordered.map(([user]) => user);
     const statement = removalWhileUsed(target.label, labels, namesText(texts, MAX_USERS));
-    return { kind: target.kind, ...statement, paths: target.definition, isBrokenReference: true };
+    // With this code, it is a warning that refuses no plan.
+    const code = target.isOnlyCarried === true ? "removed-while-carried" : statement.code;
+    return { kind: target.kind, ...statement, code, paths: target.definition, isBrokenReference: true };
   });
 }
 

@@ -14,6 +14,8 @@ export const DEFAULT_VLAN = 1;
 /** The lines that decide which VLANs a port carries. */
 export const SWITCHING_ROLES = ["mode", "accessVlan", "voiceVlan", "nativeVlan", "allowedVlans", "trunkGroup"] as const;
 
+const VLAN_ROLES = ["svi", "accessVlan", "voiceVlan", "nativeVlan", "allowedVlans", "vni"] as const;
+
 /** An interface or a VLAN. */
 export class Block {
   readonly name: string;
@@ -102,11 +104,20 @@ export class Network extends RoleIndex {
   /** The lines that name the VLAN. For a port that carries it by default: its mode, or else its header. */
   usersOf(vlan: number): readonly PlacedLine[] {
     const ofPorts = [...this.ports.values()].flatMap((port) => {
-      const named = naming(port.all("svi", "accessVlan", "voiceVlan", "nativeVlan", "allowedVlans", "vni"), vlan);
+      const named = naming(port.all(...VLAN_ROLES), vlan);
       if (named.length > 0 || port.has("member") || this.tagging(port, vlan) === undefined) return matchedLines(named);
       return port.all("mode")[0]?.line ?? port.line;
     });
     return [...ofPorts, ...matchedLines(naming(this.all("vlanUse"), vlan))];
+  }
+
+  /** False if its only users are trunks that carry it without naming it. */
+  needs(vlan: number): boolean {
+    const ports = [...this.ports.values()];
+    const lines = [...ports.flatMap((port) => port.all(...VLAN_ROLES)), ...this.all("vlanUse")];
+    const isAccessPort = (port: Block): boolean =>
+      modeOf(port) !== "trunk" && !port.has("member") && this.tagging(port, vlan) !== undefined;
+    return naming(lines, vlan).length > 0 || (vlan === DEFAULT_VLAN && ports.some(isAccessPort));
   }
 
   #blocks(role: Role): ReadonlyMap<string, Block> {

@@ -33,7 +33,7 @@ export const expectLossSchema = z
   .array(text(100).refine(isStatement, `expected ${STATEMENT_FORMS}`))
   .min(1)
   .max(100)
-  .describe("The prefixes, peers and ports whose loss is intended. No check fails for them.");
+  .describe("The prefixes, peers, ports, VLANs, VRFs and filters whose loss is intended.");
 
 export const expectGainSchema = z
   .array(text(100).refine(isStatement, `expected ${GAIN_FORMS}`))

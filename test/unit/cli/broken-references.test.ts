@@ -1,7 +1,9 @@
 /** The statements that the broken references of a plan need. */
 import { expect, test } from "vitest";
+import { expectedLossLines } from "../../../plan/review/header-review.ts";
 import { brokenReferences, unstatedBreaks } from "../../../plan/state/broken-references.ts";
 import { isStatement } from "../../../plan/state/stated-losses.ts";
+import { refuseUnstatedLosses, withStatingCommand } from "../../../server/delivery/plans/planning/unstated-losses.ts";
 import { changeReader } from "../../../services/resources/read-change.ts";
 import { cliModel } from "../../support/cli/dialects.ts";
 
@@ -22,7 +24,41 @@ test.for([
   const breaks = brokenReferences(changeReader(frr.profile)(frr.read(CONFIG), frr.read(after)).effects);
   const devices = ["r1", "r2"].map((name) => ({ name, breaks }));
   expect(isStatement(statement)).toBe(true);
+  expect(expectedLossLines([`r1:${statement}`])).toEqual([`Expected loss: r1:${statement}.`]);
   expect(unstatedBreaks(devices)).toEqual([{ problem: expect.stringMatching(/^r1, r2: /u), statements: [statement] }]);
   expect(unstatedBreaks(devices, [`r1:${statement}`])).toMatchObject([{ problem: expect.stringMatching(/^r2: /u) }]);
   expect(unstatedBreaks(devices, [statement])).toEqual([]);
+});
+
+const ios = await cliModel("cisco-ios-cli");
+const eos = await cliModel("arista-eos-cli");
+
+function statements({ profile, read }: typeof ios, before: string, after: string): readonly string[] {
+  return brokenReferences(changeReader(profile)(read(before), read(after)).effects).map(({ statement }) => statement);
+}
+
+test.for([
+  [30, "switchport mode trunk", []],
+  [30, "switchport mode trunk\n switchport trunk allowed vlan 30", ["VLAN-30"]],
+  [30, "switchport mode trunk\ninterface Ethernet2\n switchport access vlan 30", ["VLAN-30"]],
+  [1, "switchport mode access", ["VLAN-1"]],
+] as const)("the removal of VLAN %i beside %j needs the statements %j", ([vlan, lines, expected]) => {
+  const ports = `interface Ethernet1\n ${lines}\n`;
+  for (const model of [ios, eos])
+    expect(statements(model, `vlan ${vlan}\n name old\n${ports}`, ports)).toEqual(expected);
+});
+
+test.for([
+  ["ipv6 access-list COPP\n permit ipv6 any any\n", 0],
+  ["mac access-list extended COPP\n permit any any\n", 0],
+  ["", 1],
+] as const)("a new class that matches a list by name, beside %j, needs %i statements", ([list, count]) => {
+  expect(statements(ios, list, `${list}class-map match-all C\n match access-group name COPP\n`)).toHaveLength(count);
+});
+
+test("the refusal of a source's plan can name a command that takes the statement", async () => {
+  const request = { options: {} } as Parameters<typeof refuseUnstatedLosses>[0];
+  const refuse = async () => refuseUnstatedLosses(request, [{ problem: "r1: in use", statements: ["VLAN-30"] }]);
+  const message = await refuse().catch((error: Error) => withStatingCommand(error.message, "tenure service refresh"));
+  expect(message).toMatch(/intended, run: tenure service refresh --expect-loss VLAN-30$/u);
 });

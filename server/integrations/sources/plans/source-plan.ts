@@ -12,6 +12,7 @@ import { startChange } from "../../../delivery/changes/start-change.ts";
 import { waitForSubmission } from "../../../delivery/changes/submission-state.ts";
 import { newSubmission } from "../../../base/new-id.ts";
 import { decide } from "../../../delivery/plans/decisions/decide.ts";
+import { withStatingCommand } from "../../../delivery/plans/planning/unstated-losses.ts";
 import { knownStaleness } from "../../../delivery/plans/staleness/plan-staleness.ts";
 import type { RequestContext } from "../../../inventory/request-context.ts";
 import { RequestError } from "../../../base/request-error.ts";
@@ -79,7 +80,10 @@ async function openPlan(
     { change: { mode: "plan", policy: settings.policy, title }, actor, ids },
   );
   const view = await submission(context, ids.submission);
-  if (view.kind === "failed") return { planError: view.error };
+  if (view.kind === "failed") {
+    const message = withStatingCommand(view.error.message, "tenure service refresh --all");
+    return { planError: { ...view.error, message } };
+  }
   return {
     plan: { plan: ids.plan, state: view.kind === "planned" ? view.plan.state : PlanState.planning, action: "opened" },
   };
