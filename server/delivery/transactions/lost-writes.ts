@@ -171,7 +171,8 @@ async function dropByItems(
   // The new modules may show the change at other paths.
   if (operationsFromDocuments(schema, section.operations).kind === "error") return undefined;
   const base = await loadSectionBase(context.read, await context.schemaOf(section.moduleSet), section);
-  const [before, after] = [itemsByPath(base.planned), itemsByPath(base.expected)];
+  const before = itemsByPath(base.planned);
+  const after = itemsByPath(base.expected);
   const live = itemsByPath(await loadTree(context.read, schema, observed.content));
   const secrets = new Set(writtenSecrets(base.operations).map(({ path }) => path));
   const paths = new Set([...before.keys(), ...after.keys()]).difference(secrets);
@@ -188,7 +189,8 @@ function itemsByPath(tree: DataTree): ItemsByPath {
 }
 
 function agreeAt(path: string, first: ItemsByPath, second: ItemsByPath): boolean {
-  const [a, b] = [first.get(path), second.get(path)];
+  const a = first.get(path);
+  const b = second.get(path);
   return a === undefined || b === undefined ? a === b : itemsEqualButTypes(a, b);
 }
 
