@@ -85,6 +85,8 @@ type SubmissionContent =
       readonly commit?: PutCommit | undefined;
       /** Its files come from a directory of unknown age. It is refused if it may undo a commit. */
       readonly isUncommitted?: true;
+      /** The command that repeats it with `--expect-loss` or `--expect-gain`, if its own takes neither. */
+      readonly statingCommand?: string;
     }
   /** With `keep`, the service's configuration stays. */
   | { readonly kind: "remove"; readonly service: string; readonly keep?: true }

@@ -125,6 +125,17 @@ export function isInSubtree(text: string, root: string): boolean {
   return isAtOrBelow(text, root) || text.startsWith(`${root}[`);
 }
 
+/** Finds the owner of the innermost subtree that holds a path. Of two owners of one root, the first counts. */
+export function innermostOwner<Owner>(
+  owners: Iterable<Owner>,
+  rootsOf: (owner: Owner) => readonly string[],
+): (path: string) => Owner | undefined {
+  const innermostFirst = [...owners]
+    .flatMap((owner) => rootsOf(owner).map((root) => ({ owner, root })))
+    .sort((a, b) => b.root.length - a.root.length);
+  return (path) => innermostFirst.find(({ root }) => isInSubtree(path, root))?.owner;
+}
+
 /** Every root for which `isInSubtree` holds: the path, its ancestors, their lists and `/`. */
 export function subtreeRoots(text: string): readonly string[] {
   if (text === "/") return [text];

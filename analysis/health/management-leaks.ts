@@ -4,7 +4,7 @@
  */
 import { itemsOf } from "../../codec/items.ts";
 import type { Item } from "../../model/item.ts";
-import { formatInstancePath, isInSubtree } from "../../model/path.ts";
+import { formatInstancePath, innermostOwner } from "../../model/path.ts";
 import { pathText } from "../../model/tree.ts";
 import { prefixContains } from "../../model/values/address-bits.ts";
 import { canonicalPrefix } from "../../model/values/canonical-address.ts";
@@ -14,6 +14,7 @@ import { sessionKey } from "../../plan/state/totals.ts";
 import { ConfigChange } from "../../resources/effects/config-change.ts";
 import { ipVersionOf, splitPrefix } from "../../resources/kinds/fields.ts";
 import { familyFor } from "../../services/resources/device-family.ts";
+import type { PortFacts } from "../links/facts.ts";
 import { readFacts } from "../links/read-facts.ts";
 import { sessionOf } from "./change-reach.ts";
 import type { PlannedChange } from "./plan-checks.ts";
@@ -31,11 +32,13 @@ export function managementLeaks(
   address: string | undefined,
 ): readonly Leak[] {
   const added = routing.filter(({ isNew }) => isNew === true);
-  const subnet = added.length === 0 ? undefined : managementSubnet(change, address);
+  if (added.length === 0) return [];
+  const { ports, peers } = readFacts(change.after, change.profile);
+  const subnet = managementSubnet(ports, change.profile.options?.["managementAddress"] ?? address);
   if (subnet === undefined || !redistributesConnected(change, subnet)) return [];
   const { prefix, vrf } = subnet;
-  const external = readFacts(change.after, change.profile)
-    .peers.filter(({ localAs, peerAs }) => localAs !== undefined && peerAs !== undefined && localAs !== peerAs)
+  const external = peers
+    .filter(({ localAs, peerAs }) => localAs !== undefined && peerAs !== undefined && localAs !== peerAs)
     .map(sessionOf);
   // A peer inside the subnet has a route to it anyway.
   const learnsIt = (session: Session): boolean =>
@@ -51,9 +54,8 @@ export function managementLeaks(
 }
 
 /** None for a loopback, which is meant to be advertised. */
-function managementSubnet({ after, profile }: PlannedChange, address: string | undefined): Subnet | undefined {
-  const stated = profile.options?.["managementAddress"] ?? address;
-  const subnets = readFacts(after, profile).ports.flatMap(({ addresses, vrf }) =>
+function managementSubnet(ports: readonly PortFacts[], stated: unknown): Subnet | undefined {
+  const subnets = ports.flatMap(({ addresses, vrf }) =>
     addresses
       .filter((each) => splitPrefix(each).address === stated)
       .map((each) => ({ prefix: canonicalPrefix(each), vrf })),
@@ -67,14 +69,12 @@ function redistributesConnected({ schema, profile, before, after }: PlannedChang
   const process = processes.find(({ vrf }) => vrf === subnet.vrf);
   if (process === undefined) return false;
   // The node of the default VRF may contain those of the others.
-  const innermostFirst = processes
-    .flatMap((owner) => owner.paths.map((path) => ({ owner, text: formatInstancePath(path) })))
-    .toSorted((a, b) => b.text.length - a.text.length);
+  const processOf = innermostOwner(processes, ({ paths }) => paths.map((path) => formatInstancePath(path)));
   const own = itemsOf(after).filter(
     ({ path }) =>
       REDISTRIBUTION.test(path) &&
       /ipv6/iu.test(path) === (ipVersionOf(subnet.prefix) === "ipv6") &&
-      innermostFirst.find(({ text }) => isInSubtree(path, text))?.owner === process,
+      processOf(path) === process,
   );
   // The spec lacks a source that only one address family has.
   const isUnread = process.unreadFields?.["redistribute"] !== undefined;

@@ -3,8 +3,9 @@ import { isAtOrBelow, isWithin, parentPathText } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
 import { displayValue } from "../../model/value.ts";
 import { isLogical } from "../../resources/objects/logical-objects.ts";
-import { type DesiredDevice, type DesiredState, type ServiceLink, isExisting } from "../../services/desired-state.ts";
+import type { DesiredDevice, DesiredState, ServiceLink } from "../../services/desired-state.ts";
 import { keepsExisting } from "../../services/instance-details.ts";
+import { applyChanges, changesOn } from "../../services/ownership/apply-changes.ts";
 import { Referrers } from "../../services/ownership/checks/referrers.ts";
 import { requiresDefault } from "../../services/ownership/draft/default-in-effect.ts";
 import { DeviceDraft } from "../../services/ownership/draft/device-draft.ts";
@@ -13,7 +14,6 @@ import { restoreNodes } from "../../services/ownership/draft/restore-nodes.ts";
 import type { Explanation } from "../../services/ownership/explanation.ts";
 import { resourceHistory } from "../../services/resources/removal/leaving-objects.ts";
 import type { DeviceAccess } from "../../services/resources/removal/management-access.ts";
-import { releaseWithObjects } from "../../services/resources/removal/release-with-objects.ts";
 import type { DeviceRemoval, ImpactStep } from "./impact-step.ts";
 import { type BrokenReference, type ImpactModel, ShrinkingTree } from "./shrinking-tree.ts";
 
@@ -96,22 +96,12 @@ export class DeviceImpact {
   objectRemoval(service: string): Pick<Released, "deleted" | "kept"> | undefined {
     const stored = this.#services.get(service);
     const resources = resourceHistory(this.#base.base.device, stored, undefined);
-    const isDefault = keepsExisting(stored?.details);
-    if (!resources.deletesObjects && !(isDefault && resources.before.some(isLogical))) return undefined;
+    if (!resources.deletesObjects && !(keepsExisting(stored?.details) && resources.before.some(isLogical)))
+      return undefined;
     const draft = this.#base.fork();
     const links = draft.linksOf(service);
-    for (const link of links) draft.removeLink(link);
-    const changes = [{ service, before: links, removal: undefined, keepsExisting: isDefault, resources }];
-    const ended = links.filter((link) => !isDefault || !isExisting(link));
-    const removal = {
-      changes,
-      links: ended,
-      services: this.#services,
-      access: this.#access,
-      spared: new Set<string>(),
-    };
-    const explanations: Explanation[] = [];
-    releaseWithObjects(draft, removal, explanations);
+    const changes = changesOn(draft, [{ kind: "remove", name: service }], { services: this.#services }, undefined);
+    const { explanations } = applyChanges(draft, changes, this.#services, this.#access);
     return {
       deleted: outermost(explanations.filter((each) => each.kind === "removed")),
       kept: outermost(links.filter(({ relation, path }) => relation === "owns" && draft.item(path) !== undefined)),

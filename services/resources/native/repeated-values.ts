@@ -1,7 +1,7 @@
 /** A copy of a document keeps its native settings, but an ESI is unique on a device, and a gateway address in a VRF. */
 import type { Diagnostic } from "../../../model/diagnostic.ts";
 import type { Item } from "../../../model/item.ts";
-import { isInSubtree, parentPathText, schemaPathOf } from "../../../model/path.ts";
+import { innermostOwner, parentPathText, schemaPathOf } from "../../../model/path.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
 import type { Found } from "../../../resources/family.ts";
 import { readResources } from "../../../resources/read-resources.ts";
@@ -85,9 +85,7 @@ function inSameVrf(
 ): string | undefined {
   if (others.length === 0) return undefined;
   const { found } = readResources("Interface", family, { schema: draft.schema, desired: draftView(draft), bridgeIds });
-  const nodes = [...found.values()].flatMap((port) => port.nodes.map(({ text }) => ({ port, text })));
-  const innermostFirst = nodes.toSorted((a, b) => b.text.length - a.text.length);
-  const portOf = (node: string): Found | undefined => innermostFirst.find(({ text }) => isInSubtree(node, text))?.port;
+  const portOf = innermostOwner(found.values(), ({ nodes }) => nodes.map(({ text }) => text));
   const vrfOf = ({ spec }: Found): unknown => valuesAt(spec, "vrf")[0];
   const own = portOf(path);
   return others.find((other) => {

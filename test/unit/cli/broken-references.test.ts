@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { expectedLossLines } from "../../../plan/review/header-review.ts";
 import { brokenReferences, unstatedBreaks } from "../../../plan/state/broken-references.ts";
 import { isStatement } from "../../../plan/state/stated-losses.ts";
-import { refuseUnstatedLosses, withStatingCommand } from "../../../server/delivery/plans/planning/unstated-losses.ts";
+import { refuseUnstatedLosses } from "../../../server/delivery/plans/planning/unstated-losses.ts";
 import { changeReader } from "../../../services/resources/read-change.ts";
 import { cliModel } from "../../support/cli/dialects.ts";
 
@@ -56,9 +56,9 @@ test.for([
   expect(statements(ios, list, `${list}class-map match-all C\n match access-group name COPP\n`)).toHaveLength(count);
 });
 
-test("the refusal of a source's plan can name a command that takes the statement", async () => {
-  const request = { options: {} } as Parameters<typeof refuseUnstatedLosses>[0];
-  const refuse = async () => refuseUnstatedLosses(request, [{ problem: "r1: in use", statements: ["VLAN-30"] }]);
-  const message = await refuse().catch((error: Error) => withStatingCommand(error.message, "tenure service refresh"));
-  expect(message).toMatch(/intended, run: tenure service refresh --expect-loss VLAN-30$/u);
+test("the refusal of a source's plan can name a command that takes the statement", () => {
+  const submission = { kind: "put", document: "", statingCommand: "tenure service refresh" };
+  const request = { options: {}, submission } as Parameters<typeof refuseUnstatedLosses>[0];
+  const refuse = () => refuseUnstatedLosses(request, [{ problem: "r1: in use", statements: ["VLAN-30"] }]);
+  expect(refuse).toThrow(/intended, run: tenure service refresh --expect-loss VLAN-30$/u);
 });

@@ -12,7 +12,6 @@ import type { ServerContext } from "../../../inventory/server-context.ts";
 type Request = Pick<StorePlanRequest, "options" | "submission" | "follows">;
 
 const SHOWN_PROBLEMS = 3;
-const REPEAT = "repeat the command with";
 
 /** A way back is never refused, and neither is a change that is approved already. */
 function mustStateLosses({ options, submission, follows }: Request): boolean {
@@ -74,13 +73,9 @@ function howToState({ options, submission }: Request, losses: readonly UnstatedL
     .join(" and ");
   if (options.preview !== undefined) return `add to the step: ${fields}`;
   const flags = needed.flatMap(({ flag, statements }) => statements.map((each) => `${flag} ${each}`));
-  const command = `${REPEAT} ${flags.join(" ")}`;
+  const other = submission?.kind === "put" ? submission.statingCommand : undefined;
+  const command = [other === undefined ? "repeat the command with" : `run: ${other}`, ...flags].join(" ");
   return commitOf(submission) === undefined
     ? command
     : `${command}, or add to the terms of the pull request: ${fields}`;
-}
-
-/** For a refusal of a request whose own command takes no statements. Other messages are not changed. */
-export function withStatingCommand(message: string, command: string): string {
-  return message.replace(`${REPEAT} --expect-`, `run: ${command} --expect-`);
 }

@@ -12,7 +12,6 @@ import { startChange } from "../../../delivery/changes/start-change.ts";
 import { waitForSubmission } from "../../../delivery/changes/submission-state.ts";
 import { newSubmission } from "../../../base/new-id.ts";
 import { decide } from "../../../delivery/plans/decisions/decide.ts";
-import { withStatingCommand } from "../../../delivery/plans/planning/unstated-losses.ts";
 import { knownStaleness } from "../../../delivery/plans/staleness/plan-staleness.ts";
 import type { RequestContext } from "../../../inventory/request-context.ts";
 import { RequestError } from "../../../base/request-error.ts";
@@ -76,14 +75,11 @@ async function openPlan(
   const title = `sync ${settings.name}: refresh ${namesText(due.services)}`.slice(0, 120);
   await startChange(
     context,
-    { kind: "put", document },
+    { kind: "put", document, statingCommand: "tenure service refresh --all" },
     { change: { mode: "plan", policy: settings.policy, title }, actor, ids },
   );
   const view = await submission(context, ids.submission);
-  if (view.kind === "failed") {
-    const message = withStatingCommand(view.error.message, "tenure service refresh --all");
-    return { planError: { ...view.error, message } };
-  }
+  if (view.kind === "failed") return { planError: view.error };
   return {
     plan: { plan: ids.plan, state: view.kind === "planned" ? view.plan.state : PlanState.planning, action: "opened" },
   };
