@@ -1,4 +1,4 @@
-# A neighbour limited to MTU 1500, with its own VLAN. On r1 it overrides jumbo.yaml.
+# A neighbour limited to MTU 1500, with its own VLAN. On r1 it overrides jumbo.yaml, so its put needs --repair.
 kind: definition
 name: legacy-peer
 version: "1"

@@ -6,8 +6,16 @@ import type { ServiceState } from "../desired-state.ts";
 import type { InstanceDetails } from "../instance-details.ts";
 import type { PutInstance } from "../ownership/propose.ts";
 
+interface SubmittedFile {
+  readonly name: string;
+  readonly text: string;
+  readonly directory?: string | undefined;
+  /** `service export` wrote it. It has no directory, so that its services keep their origin. */
+  readonly isExported?: boolean | undefined;
+}
+
 export interface SubmittedFiles {
-  readonly files: readonly { readonly name: string; readonly text: string; readonly directory?: string | undefined }[];
+  readonly files: readonly SubmittedFile[];
   /** The directories that were submitted whole. */
   readonly directories?: readonly string[] | undefined;
   readonly prune?: boolean | undefined;

@@ -36,7 +36,7 @@ import { judgedPaths } from "../status.ts";
 import { type DeviceChange, type Repairs, applyChanges, changesOn, effectiveYields } from "./apply-changes.ts";
 import { type DeviceRequest, type DeviceWish, type Effect, effectOf, wishOf } from "./device-wish.ts";
 import { instancesEqual } from "./instance-differences.ts";
-import { brokenDocuments, decisionFinder, statusWrites } from "./put-statuses.ts";
+import { type TakeoverTest, brokenDocuments, decisionFinder, statusWrites, takeoverErrors } from "./put-statuses.ts";
 import type { DeviceAccess } from "../resources/removal/management-access.ts";
 import { remnantErrors } from "../resources/remnants.ts";
 import { unfilteredPeers } from "../resources/unfiltered-peers.ts";
@@ -77,6 +77,8 @@ export interface ProposeOptions {
   readonly submitted?: ReadonlyMap<string, SourcePosition>;
   /** The instances that get the refusals of `guardedPut`. Default: none. */
   readonly guarded?: ReadonlySet<string> | undefined;
+  /** Without it, a put may override any service that is not submitted. */
+  readonly takeoverTest?: TakeoverTest | undefined;
 }
 
 /**
@@ -148,6 +150,7 @@ export function* proposeInSteps(
         ...unfilteredPeers(draft, on(id), state.services, options.guarded),
         ...repeatedValues(draft, on(id), options.guarded),
         ...unrequestedEffects(on(id), options.guarded),
+        ...takeoverErrors(draft, on(id), statuses, state.services, options.takeoverTest),
       ],
     ]),
   );

@@ -3,8 +3,9 @@ import type { Diagnostic, SourcePosition } from "../../model/diagnostic.ts";
 import { grouped } from "../../model/grouped.ts";
 import { listPathText, subtreeRoots } from "../../model/path.ts";
 import { displayValue } from "../../model/value.ts";
-import type { DesiredState, DeviceId, ServiceLink, StatusWrite } from "../desired-state.ts";
+import type { DesiredState, DeviceId, Inconsistency, ServiceLink, StatusWrite } from "../desired-state.ts";
 import { type StatusCause, reasonsIn, servicesNear, statusOf, statusesEqual } from "../status.ts";
+import { UNREQUESTED_EFFECT } from "../unrequested-effect.ts";
 import { type DeviceChange, isUnder } from "./apply-changes.ts";
 import { type DeviceDraft, optionalValuesEqual } from "./draft/device-draft.ts";
 import { requirementText } from "./draft/list-order.ts";
@@ -98,24 +99,79 @@ export function brokenDocuments(
   const isHeld = heldTest(onDevices);
   return statuses.flatMap(({ service, status }) =>
     (submitted.has(service) ? reasonsIn(status) : []).flatMap((reason): Diagnostic | [] => {
-      const { device, path, by, required, found } = reason;
+      const { device, path, by } = reason;
       const draft = drafts.get(device);
-      const links = draft?.linksAt(reason.exclusive ? listPathText(path) : path) ?? [];
-      const isOwned = links.some(
-        (link) => link.service === service && link.relation === "owns" && optionalValuesEqual(link.value, required),
-      );
-      if (reason.revision !== 0 || !isOwned || (by === undefined && isHeld({ service, device, path }))) return [];
-      const wanted = requirementText(reason) ?? (required === undefined ? "present" : displayValue(required));
-      const result = found === undefined ? "would break that" : `would leave ${displayValue(found)}`;
+      if (draft === undefined || !breaksOwnedNode(draft, service, reason)) return [];
+      if (by === undefined && isHeld({ service, device, path })) return [];
       return {
         code: "conflict",
         severity: "error",
-        message: `${draft?.base.name ?? device} ${path}: service ${service} requires it to be ${wanted}, but ${by === undefined ? "this put" : `service ${by}`} ${result}`,
+        message: `${draft.base.name} ${breachText(service, reason)}`,
         places: [by, service]
           .flatMap((name) => submitted.get(name ?? "") ?? [])
           .map((position) => ({ kind: "source", position })),
-        remedy: "make the documents agree, or submit them separately; the later put then overrides the earlier",
+        remedy: "make the documents agree, or put one of them alone with --repair, which overrides the other",
       };
     }),
   );
+}
+
+export interface Takeover {
+  /** It owns the node, which has had its value until now. */
+  readonly service: string;
+  readonly by: string;
+  /** Both have owned the node. */
+  readonly wasShared: boolean;
+}
+
+/** Gives the remedy of a takeover that is refused. */
+export type TakeoverTest = (takeover: Takeover) => string | undefined;
+
+/** Where the puts on this device break a service that `brokenDocuments` has not examined. */
+export function takeoverErrors(
+  draft: DeviceDraft,
+  changes: readonly DeviceChange[],
+  statuses: readonly StatusWrite[],
+  services: DesiredState["services"],
+  test: TakeoverTest | undefined,
+): readonly Diagnostic[] {
+  if (test === undefined) return [];
+  return statuses.flatMap(({ service, status }) =>
+    reasonsIn(status).flatMap((reason): Diagnostic | [] => {
+      const { device, path, by } = reason;
+      if (device !== draft.base.device || by === undefined || !breaksOwnedNode(draft, service, reason)) return [];
+      const put = changes.find((each) => each.service === by);
+      const wasMet = reasonsIn(services.get(service)?.status).every((each) => linkedNode(each) !== linkedNode(reason));
+      if (put?.instance === undefined || !wasMet) return [];
+      const remedy = test({ service, by, wasShared: put.before.some((link) => link.path === path) });
+      if (remedy === undefined) return [];
+      const position = put.yields.find(({ text }) => text === path)?.writer ?? put.instance;
+      return {
+        code: UNREQUESTED_EFFECT,
+        severity: "error",
+        message: breachText(service, reason),
+        places: [{ kind: "source", position }],
+        remedy,
+      };
+    }),
+  );
+}
+
+/** Whether this submission causes the inconsistency, at a node that the service owns. */
+function breaksOwnedNode(draft: DeviceDraft, service: string, reason: Inconsistency): boolean {
+  if (reason.revision !== 0) return false;
+  return draft
+    .linksAt(reason.exclusive ? listPathText(reason.path) : reason.path)
+    .some(
+      (link) =>
+        link.service === service && link.relation === "owns" && optionalValuesEqual(link.value, reason.required),
+    );
+}
+
+function breachText(service: string, reason: Inconsistency): string {
+  const { path, by, required, found } = reason;
+  const wanted = requirementText(reason) ?? (required === undefined ? "present" : displayValue(required));
+  const result = found === undefined ? "would break that" : `would leave ${displayValue(found)}`;
+  const writer = by === undefined ? "this put" : `service ${by}`;
+  return `${path}: service ${service} requires it to be ${wanted}, but ${writer} ${result}`;
 }

@@ -32,7 +32,12 @@ import { type TextFile, stepEdit } from "./step-edit.ts";
 
 export type StepChange =
   /** With `device`, the targets of its services are narrowed to the device of that id. */
-  | { readonly kind: "put"; readonly files: readonly TextFile[]; readonly device: string | undefined }
+  | {
+      readonly kind: "put";
+      readonly files: readonly TextFile[];
+      readonly device: string | undefined;
+      readonly repair?: true;
+    }
   | { readonly kind: "edit"; readonly devices: readonly string[]; readonly edit: Edit };
 
 interface Labelled {
@@ -203,7 +208,8 @@ function changeOf(inputs: RoundInputs, index: number): Result<StepChange> {
   const step = document.steps[index] ?? {};
   const files = filesOf(inputs, index);
   if (files.kind === "error") return files;
-  if (step.put !== undefined) return ok({ kind: "put", files: files.value, device: device?.id });
+  if (step.put !== undefined)
+    return ok({ kind: "put", files: files.value, device: device?.id, ...(step.repair === true && { repair: true }) });
   if (step.load !== undefined) return loadOf(inputs, index);
   return editOf(inputs, index, step, { path: [step.set === undefined ? "delete" : "set"] });
 }

@@ -48,6 +48,7 @@ const step = z
       .union([text, z.array(text).min(1).max(100)], "expected a file, or a list of files")
       .optional()
       .describe("Files of services and resources, relative to the procedure's file."),
+    repair: z.boolean().optional().describe("For `put`: as `--repair`, undo overrides and newer edits."),
     load: load.optional(),
     set: z.strictObject({ device, path: text, value: z.json().optional(), secretRef: text.optional() }).optional(),
     delete: z.strictObject({ device, path: text }).optional(),

@@ -126,6 +126,8 @@ function fieldErrors(step: StepFields, hasEach: boolean): readonly StepError[] {
   for (const field of CHECK_FIELDS)
     if (step[field] !== undefined && step.check === undefined)
       errors.push({ message: `${field} belongs to a step with check`, path: [field] });
+  if (step.repair !== undefined && step.put === undefined)
+    errors.push({ message: "repair belongs to a step with put", path: ["repair"] });
   for (const field of ["checks", "expectLoss", "expectGain"] as const)
     if (step[field] !== undefined && !isChange(step) && step.revert === undefined)
       errors.push({ message: `${field} belongs to a change`, path: [field] });

@@ -1,7 +1,7 @@
 /** Where a put also corrects overrides and drift. */
 import { getOrCreate } from "../../model/grouped.ts";
 import type { Difference } from "../../plan/documents/difference.ts";
-import { type DeviceId, MANUAL_EDIT } from "../desired-state.ts";
+import { type DeviceId, type Inconsistency, MANUAL_EDIT } from "../desired-state.ts";
 import { overridesOf } from "../overrides/overrides.ts";
 import type { Repair, Repairs } from "../ownership/apply-changes.ts";
 import { reasonsIn } from "../status.ts";
@@ -71,7 +71,9 @@ function repairTest(context: PutContext): (name: string) => boolean {
 /** Neither a file with many services nor an upgrade shows that the user wants this one's values back. */
 function keepsOverrides({ request, previous }: PutContext, name: string): boolean {
   const service = request.submission.keepsOverrides && previous.get(name);
-  return service !== undefined && overridesOf(service).some(({ by }) => by === undefined || by === MANUAL_EDIT);
+  // The value of a removed service is nobody's decision any more.
+  const isInEffect = ({ by }: Inconsistency): boolean => by === undefined || by === MANUAL_EDIT || previous.has(by);
+  return service !== undefined && overridesOf(service).some(isInEffect);
 }
 
 /** Asks for the drift of each device once, and only if the answer matters. */

@@ -24,8 +24,10 @@ export interface PutRequest {
 export interface SubmissionOptions extends SubmittedFiles {
   /** The services whose overrides and known drift are corrected. Absent: all submitted ones. */
   readonly repair?: boolean | readonly string[] | undefined;
-  /** Without `repair`: a service that an edit or accepted drift overrides is not repaired. */
+  /** Without `repair`: a service that an edit, accepted drift or another service overrides is not repaired. */
   readonly keepsOverrides?: true | undefined;
+  /** It is a step of a procedure. Absent in the submissions of releases before 0.31. */
+  readonly isStep?: true | undefined;
   /** Reads all their targets, also where no drift is known. If `repair` is false, those of every instance. */
   readonly allTargets?: boolean | undefined;
   /** Services to compile again where they wait for a precondition. */
@@ -36,6 +38,18 @@ export interface SubmissionOptions extends SubmittedFiles {
   readonly isUnfiled?: boolean | undefined;
   /** Its new and changed services get the marks of `withMarks`. Absent in the submissions of releases before 0.31. */
   readonly isGuarded?: true | undefined;
+}
+
+/** Whether the request lets a service, or without a name each document, replace a newer decision. */
+export function asksRepair(submission: SubmissionOptions, service?: string): boolean {
+  const { repair = submission.keepsOverrides !== true } = submission;
+  return typeof repair === "boolean" ? repair : service !== undefined && repair.includes(service);
+}
+
+/** How the user asks for that. */
+export function repairHint({ isStep }: SubmissionOptions, service?: string): string {
+  if (isStep) return "add repair: true to the step";
+  return service === undefined ? "put that file alone with --repair" : `add --repair ${service}`;
 }
 
 /** For a user's documents that are not stored as a submission. */

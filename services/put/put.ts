@@ -15,6 +15,7 @@ import { openPut } from "./put-context.ts";
 import type { PutRequest } from "./put-request.ts";
 import { withOtherOwners } from "./raised-minimums.ts";
 import { withoutRefusedRetries } from "./retry-waiting.ts";
+import { takeoverTest } from "./takeovers.ts";
 
 export interface ProposedPut {
   readonly compiled: CompiledPut;
@@ -62,6 +63,7 @@ async function proposeIn(
     configuration: present.configuration ?? "known",
     accessOf: present.accessOf,
     guarded,
+    takeoverTest: guarded && takeoverTest(context, guarded),
   };
   const propose = (some: readonly Change[]): Promise<Result<Proposal>> =>
     withPauses(proposeInSteps(state, schemas, some, request.writes, options), present.breathe);

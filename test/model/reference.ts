@@ -196,8 +196,8 @@ function withName(desired: Desired, old: string, name: string): Desired {
 /** Renames first, then leaves out what a revert has undone, then puts the rest. */
 export function put(stored: Desired, request: Put, inputs: Inputs): Change {
   const { directory, repair = true } = request;
-  const isRepaired = (name: string): boolean =>
-    (repair === true || (repair !== false && repair.includes(name))) && !inputs.paused.has(name);
+  const asksRepair = (name: string): boolean => repair === true || (repair !== false && repair.includes(name));
+  const isRepaired = (name: string): boolean => asksRepair(name) && !inputs.paused.has(name);
   const stays = (name: string): boolean => inputs.undone.has(name) && !isRepaired(name);
   const documents = { ...stored.documents, ...request.documents };
   const taken = new Set(Object.values(stored.services).map(({ vlan }) => vlan));
@@ -248,6 +248,7 @@ export function put(stored: Desired, request: Put, inputs: Inputs): Change {
   );
   const after = { ...renamed, documents, services: { ...taking(renamed.services, {}, pruned), ...submitted } };
   const change = written(renamed, after, Object.keys(submitted), isRepaired, inputs);
+  const unrepaired = Object.keys(submitted).filter((name) => !asksRepair(name));
   const adopted = request.instances.flatMap(({ name, adopt }) =>
     adopt === true && !(name in renamed.services) ? Object.keys(submitted[name]?.output ?? {}) : [],
   );
@@ -257,11 +258,33 @@ export function put(stored: Desired, request: Put, inputs: Inputs): Change {
   );
   return {
     ...change,
+    ...takeover(renamed, change, Object.keys(submitted), unrepaired),
     renamed,
     adopted,
     ...(isOverriding && { refusal: "it would override a submitted service that stays reverted" }),
     ...(!isAdoptable && { refusal: "the adoption would change a device" }),
   };
+}
+
+/** Only a repair may break a service that is not submitted. One that shared the value may be outdated, and then gives way. */
+function takeover(
+  before: Desired,
+  { next, claimed = [] }: Change,
+  submitted: readonly string[],
+  unrepaired: readonly string[],
+): Pick<Change, "refusal" | "doubt"> {
+  const isBroken = (place: Place, name: string): boolean =>
+    !submitted.includes(name) && next.services[name]!.output[place] === before.nodes[place];
+  const taken = claimed.filter(
+    (place) => next.nodes[place] !== before.nodes[place] && owners(next, place).some((name) => isBroken(place, name)),
+  );
+  const writers = (place: Place): string[] => owners(next, place).filter((name) => submitted.includes(name));
+  const isUnasked = (name: string): boolean => unrepaired.includes(name);
+  const isNewOwner = (place: Place, name: string): boolean => !owners(before, place).includes(name);
+  const reason = "it would take another service's value";
+  if (taken.some((place) => writers(place).every((name) => isUnasked(name) && isNewOwner(place, name))))
+    return { refusal: reason };
+  return taken.some((place) => writers(place).some(isUnasked)) ? { doubt: reason } : {};
 }
 
 /** Plan law 2: a node is written only if the service's own output for it changes, or on request. */

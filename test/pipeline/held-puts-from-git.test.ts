@@ -395,6 +395,8 @@ test("files without a commit do not undo what a commit has put", async () => {
   expect(await refusal(whole(first))).toMatch(/remove service stale2.*--commit HEAD/u);
   await site.apply(await putDirectory(1, [3000]));
   expect(await refusal({ files: [first] })).toContain(`undo commit ${idOf(1).slice(0, 12)}: it would change service`);
+  const exported = { ...first, directory: undefined, isExported: true };
+  expect(await refusal({ files: [exported] })).toContain("it would change service stale1");
   const old = whole(first, file("stale2", 2000));
   expect(await refusal({ ...old, mode: "record" })).toContain("change service stale1, restore service stale2");
   const template = { ...first, text: file("stale1", 3000).text.replace("params.mtu", "params.mtu + 1") };

@@ -110,7 +110,7 @@ test("the late devices of a plan that missed its window wait for its retry", asy
       (each) => each.plan === plan.plan && each.waitsFor?.includes("Sat 9 Mar 2030 22:00"),
     ),
   );
-  const other = await put("c-other", ["c3"], [{ ...MTU, value: 1400 }]);
+  const other = await put("c-other", ["c3"], [{ ...MTU, value: 1400 }], { repair: true });
   expect((await site.plan(other.plan)).cautions?.join()).toContain(
     `plan ${plan.plan} is scheduled for the window of calendar c3`,
   );
@@ -221,7 +221,7 @@ test("late devices keep the order, the wait and the failure limit of their rollo
 
 test("a plan warns that it spoils what a late device owes", async () => {
   const { plan } = await partial(["h1", "h2"], { rules: [MTU, CONTACT] });
-  const edit = await put("h-other", ["h1", "h2"], [{ ...MTU, value: 1400 }], { policy: "per-device" });
+  const edit = await put("h-other", ["h1", "h2"], [{ ...MTU, value: 1400 }], { policy: "per-device", repair: true });
   expect((await site.plan(edit.plan)).cautions?.join()).toContain(
     `h2: this plan changes a part of the pending change of plan ${plan.plan}`,
   );

@@ -164,10 +164,86 @@ test("a pull brings in the put of a copy from another directory", async () => {
   expect(await readFile(join(lab.path, "port.yaml"), "utf8")).toContain("mtu: 3000");
 });
 
-test("a procedure's put undoes the edit of an earlier step", async () => {
+test("a procedure's put with a repair undoes the edit of an earlier step", async () => {
   const { service, mtu } = await directory("restored");
-  const steps = [{ set: { device: "restored", path: MTU, value: 1400 } }, { put: "port.yaml" }];
+  const steps = [{ set: { device: "restored", path: MTU, value: 1400 } }, { put: "port.yaml", repair: true }];
   await site.apply(await procedureLab(site).create({ steps }, { "port.yaml": JSON.stringify(service(2000)) }));
+  expect(mtu()).toBe("2000");
+});
+
+test("a procedure's put keeps an override", async () => {
+  const { lab, port, mtu } = await withContact("stepped");
+  await lab.apply("set", "stepped", MTU, "1400");
+  const files = { "port.yaml": JSON.stringify(port(2000, "b")) };
+  const plan = await procedureLab(site).create({ steps: [{ put: "port.yaml" }] }, files);
+  expect(await site.apply(plan)).toMatchObject({ state: "applied" });
+  expect(mtu()).toBe("1400");
+});
+
+test("a procedure's put is refused if it lacks a newer edit, but may take back an earlier step's put", async () => {
+  const { service, mtu } = await directory("undone");
+  await edit(service(3000));
+  const files = Object.fromEntries([2000, 3000, 4000].map((each) => [`${each}.yaml`, JSON.stringify(service(each))]));
+  const procedures = procedureLab(site);
+  const refusal = await procedures.refusal({ steps: [{ put: "2000.yaml" }] }, files);
+  expect(refusal).toMatch(/its file would undo that.*add\srepair:\strue\sto\sthe\sstep/su);
+  const plan = await procedures.create({ steps: [{ put: "4000.yaml" }, { put: "3000.yaml" }] }, files);
+  expect(await site.apply(plan)).toMatchObject({ state: "applied" });
+  expect(mtu()).toBe("3000");
+});
+
+test("a template that is put alone is refused until it has a newer edit, or asks for a repair", async () => {
+  const { lab, template } = await withContact("lone");
+  const put = ["service", "put", `${lab.path}/definition.yaml`];
+  await edit(template("${params.mtu + 1}"));
+  for (const contact of [undefined, "noc"]) {
+    await lab.write("definition.yaml", template(undefined, contact));
+    expect(await lab.tenure(1, ...put)).toMatch(/lone was changed in revision.*alone\swith\s--repair/su);
+  }
+  await lab.tenure(0, ...put, "--repair", "--preview");
+  await lab.write("definition.yaml", template("${params.mtu + 1}", "noc"));
+  await lab.apply(...put);
+});
+
+test("exported files are refused if they lack a later edit, alone and as a directory", async () => {
+  const [device] = await site.imported(["exported"]);
+  const lab = new DirectoryLab(site, "exported");
+  const [template, service] = ruled("exported", ["exported"], [{ path: MTU, value: "${params.mtu}" }]);
+  const definition = (description: string) => ({ ...template, description, parameters: { type: "object" } });
+  const port = (mtu: number, more = {}) => ({ ...service, parameters: { mtu }, ...more });
+  for (const document of [definition("a"), port(2000), port(3000)]) await edit(document);
+  await lab.tenure(0, "service", "export", "exported", "--out", lab.path);
+  await edit(port(4000));
+  const lost = /service exported was changed in revision.*service\sexport\sexported/su;
+  expect(await lab.tenure(1, "service", "put", lab.path)).toMatch(lost);
+  expect(await lab.refusedPut()).toMatch(lost);
+  await lab.write("services/exported.yaml", port(3000, { description: "uplink" }));
+  expect(await lab.tenure(1, "service", "put", `${lab.path}/services/exported.yaml`)).toMatch(lost);
+
+  await lab.write("services/exported.yaml", port(4000));
+  await edit(definition("b"));
+  for (const options of [[], ["--prune"]])
+    expect(await lab.tenure(1, "service", "put", lab.path, ...options)).toMatch(/definition exported was changed/u);
+  await lab.write("definitions/exported.yaml", definition("b"));
+  for (const mtu of [5000, 4000]) {
+    await lab.write("services/exported.yaml", port(mtu));
+    await lab.apply("service", "put", lab.path);
+    expect(mtuOn(device)).toBe(String(mtu));
+  }
+});
+
+test("another service's value is taken only with a repair, and a put of that service then keeps it", async () => {
+  const { lab, service, mtu } = await directory("owner");
+  const put = (file: string, ...more: string[]) => ["service", "put", `${lab.path}/${file}`, ...more];
+  await lab.write("rival.yaml", service(1500, { name: "rival" }));
+  expect(await lab.tenure(1, ...put("rival.yaml"))).toMatch(
+    /service owner requires it to be 2000, but service rival would leave 1500.*add\s--repair\srival/su,
+  );
+  await lab.apply(...put("rival.yaml", "--repair", "rival"));
+  await lab.apply(...put("port.yaml"));
+  expect(mtu()).toBe("1500");
+  await lab.apply("service", "remove", "rival");
+  await lab.apply(...put("port.yaml"));
   expect(mtu()).toBe("2000");
 });
 
@@ -195,8 +271,8 @@ test("an edited template that no service uses replaces a newer put once it is pu
   await lab.put();
   await putAlone(spare("${params.mtu + 1}"));
   await lab.write("spare.yaml", spare(undefined, "2"));
-  expect(await lab.refusedPut()).toMatch(/put\sthat\sfile\salone\sfirst/u);
-  await lab.apply("service", "put", `${lab.path}/spare.yaml`);
+  expect(await lab.refusedPut()).toMatch(/put\sthat\sfile\salone\swith\s--repair/u);
+  await lab.apply("service", "put", `${lab.path}/spare.yaml`, "--repair");
   await lab.tenure(0, "service", "put", lab.path, "--preview");
 });
 

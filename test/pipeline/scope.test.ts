@@ -95,8 +95,8 @@ describe.concurrent("the scope of a put", () => {
     const recorded = await site.put(text);
     expect(recorded.operations).toBe(2);
     await site.apply(recorded);
-    await site.apply(await site.put(mtu("overrides", "again1", 1400)));
-    const restored = await site.put(text);
+    await site.apply(await site.put(mtu("overrides", "again1", 1400), { repair: true }));
+    const restored = await site.put(text, { repair: true });
     expect(await devicesOf(restored)).toEqual(["again1"]);
     await site.apply(restored);
     expect([mtuOn(first), (await site.service("again")).status.kind]).toEqual(["9000", "consistent"]);

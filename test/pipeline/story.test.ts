@@ -59,10 +59,11 @@ describe.concurrent("the pipeline", () => {
   test("A writes MTU 9000, B 1500, B is removed: 1500 stays while A needs it, A can set 9000 again, A's removal deletes it", async () => {
     const [r1] = await site.imported(["c1"]);
     const service = (name: string, mtu: number) => mtuService({ name, definition: "mtu-c", mtu, targets: ["c1"] });
-    const put = async (name: string, mtu: number) => site.apply(await site.put(service(name, mtu)));
+    const put = async (name: string, mtu: number, options = {}) =>
+      site.apply(await site.put(service(name, mtu), options));
     expect(await put("tunnel-a", 9000)).toMatchObject({ state: "applied" });
 
-    const overriding = await put("tunnel-b", 1500);
+    const overriding = await put("tunnel-b", 1500, { repair: true });
     expect(overriding).toMatchObject({ state: "applied", operations: 1 });
     expect((await site.section(overriding, "c1")).services).toMatchObject([
       { service: "tunnel-a", effect: "affected" },

@@ -53,17 +53,17 @@ export async function readDocuments(
   for (const path of paths) {
     const kind = await stat(path).catch(() => undefined);
     if (kind?.isDirectory() === true && (prune ?? origin) === undefined && (await isExported(path)))
-      found.push(...(await read(path, "")).map(({ name, text }) => ({ name, text })));
+      found.push(...(await read(path, "")).map(({ name, text }) => ({ name, text, isExported: true })));
     else if (kind?.isDirectory() === true) {
       const root = origin ?? (await realpath(path));
       directories.push(root);
       found.push(...(await read(path, root)));
-    } else
-      found.push({
-        ...(await readTextFile(path, fileLimit)),
-        directory:
-          kind?.isFile() === true && !(await isExported(dirname(path))) ? await realpath(dirname(path)) : undefined,
-      });
+    } else {
+      const file = await readTextFile(path, fileLimit);
+      if (kind?.isFile() !== true) found.push(file);
+      else if (await isExported(dirname(path))) found.push({ ...file, isExported: true });
+      else found.push({ ...file, directory: await realpath(dirname(path)) });
+    }
   }
   const { files, skipped: ofTests } = await withoutTests(found, paths);
   for (const file of files) checkedFile(file, withCode(INPUT_LIMITS.service));

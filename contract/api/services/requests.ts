@@ -7,7 +7,14 @@ import { allowDiverged, checkout } from "../ci/commits.ts";
 
 export const putServicesRequest = z
   .strictObject({
-    files: z.array(z.strictObject({ name: z.string().min(1), text: z.string(), directory: z.string().optional() })),
+    files: z.array(
+      z.strictObject({
+        name: z.string().min(1),
+        text: z.string(),
+        directory: z.string().optional(),
+        isExported: z.boolean().optional().describe("It was exported, and is refused if it lacks a later edit."),
+      }),
+    ),
     directories: z.array(z.string().min(1)).optional().describe("The directories that were submitted whole."),
     prune: z.boolean().optional().describe("Remove the instances of these directories that no file defines."),
     skipped: z

@@ -23,7 +23,7 @@ export async function compilePut(
   const proposed = submission.isUnfiled
     ? await unfiledPut(request, present)
     : orRefuse(await guardedPut(request, present));
-  if (submission.isGuarded) refuseLostEdits(documents.newer.lost, proposed.proposal.explanations);
+  refuseLostEdits(submission, documents.newer.lost, proposed.proposal.explanations);
   return finishPut(documents, proposed);
 }
 

@@ -2,6 +2,7 @@
 import type { StartedSubmission } from "../../../contract/api/common.ts";
 import type { ProcedureFiles } from "../../../contract/api/plans/requests.ts";
 import type { PlanPermissions } from "../../../contract/api/changes/requests.ts";
+import type { SubmissionDocument } from "../../../contract/documents.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import type { ProcedureRequest, RequestedRound, RequestedStep } from "../../../contract/procedure.ts";
 import {
@@ -139,7 +140,13 @@ async function storeRound(
 async function storeChange(context: RequestContext, change: StepChange, options: PlanOptions): Promise<Submission> {
   if (change.kind === "put") {
     const files = change.files.map(({ name, text }) => ({ name, text }));
-    const submission = { format: "tenure-submission/1", files, onlyDevice: change.device } as const;
+    const submission: SubmissionDocument = {
+      format: "tenure-submission/1",
+      files,
+      onlyDevice: change.device,
+      isStep: true,
+      keepsOverrides: change.repair ? undefined : true,
+    };
     return { kind: "put", document: await storeSubmission(context, submission) };
   }
   const { devices, edit } = change;

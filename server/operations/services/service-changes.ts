@@ -10,6 +10,7 @@ import {
   requestedRepair,
   startChange,
 } from "../../delivery/changes/start-change.ts";
+import { sourceOf } from "../../delivery/changes/newer-puts/newer-edits.ts";
 import { deviceNames } from "../../inventory/devices/device-views.ts";
 import { RequestError } from "../../base/request-error.ts";
 import { readFiles } from "../../base/stored/read-files.ts";
@@ -85,8 +86,8 @@ export async function storePut(
   };
   const commit = named && (await putCommit(context.store, named, content));
   // A form, an agent or a script edits the stored document. A preview must work before the files are committed.
-  const isFromDirectory = directories !== undefined || files.some(({ directory }) => directory !== undefined);
-  const isUncommitted = !named && isFromDirectory && allowDiverged !== true && change.mode !== "preview";
+  const isOnDisk = directories !== undefined || files.some((file) => sourceOf(submission, file) !== "edit");
+  const isUncommitted = !named && isOnDisk && allowDiverged !== true && change.mode !== "preview";
   const unchecked = named || isUncommitted ? [] : await uncheckedWarnings(context.store, content);
   const document = await storeSubmission(context, submission);
   return {

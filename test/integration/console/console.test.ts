@@ -65,7 +65,7 @@ describePeer("console", missingChromium, () => {
   test("a plan is approved by keyboard, with the digest shown", async () => {
     const devices = await site.imported(["edge1", "edge2", "edge3"]);
     await apply(await site.put(example("legacy-peer", "edge1, edge2, edge3").replaceAll("1500", "1400")));
-    const { title, digest } = await site.put(example("jumbo", "edge1, edge2, edge3"));
+    const { title, digest } = await site.put(example("jumbo", "edge1, edge2, edge3"), { repair: true });
     await page.goto("");
     await card("Needs you").getByRole("link", { name: title }).waitFor();
     await expectAccessible("inbox");

@@ -193,3 +193,51 @@ test("a policy that rejects only BGP routes before it accepts exports the whole 
     ]);
   expect([rejecting("bgp"), rejecting("ospf")]).toEqual([true, false]);
 });
+
+describe("the value of another service", () => {
+  const path = "/configuration/system/host-name";
+  const template = (name: string, value: string) => ({
+    kind: "definition",
+    name,
+    version: "1",
+    rules: [{ path, value }],
+  });
+  const service = (name: string, definition = name) => ({ kind: "service", name, definition, targets: ["r1"] });
+  const named = (name: string, value: string) => [template(name, value), service(name)];
+
+  async function withOwner(): Promise<ResourceLab> {
+    const lab = Object.assign(await emptyLab("junos"), { isGuarded: true, repair: false });
+    await lab.put(named("a", "one"));
+    return lab;
+  }
+
+  test("is taken only with a repair, after which its new owner may change it", async () => {
+    const lab = await withOwner();
+    expect(await refusals(lab, ...named("b", "two"))).toMatch(
+      /^unrequested-effect .*service a requires it to be .*one/u,
+    );
+    lab.repair = true;
+    await lab.put(named("b", "two"));
+    lab.repair = false;
+    expect(await refusals(lab, ...named("b", "three"))).toBe("");
+  });
+
+  test("may be shared, and is then changed in one put of both", async () => {
+    const lab = await withOwner();
+    await lab.put(named("b", "one"));
+    expect(await refusals(lab, ...named("b", "two"))).toMatch(/^unrequested-effect /u);
+    expect(await refusals(lab, ...named("a", "two"), ...named("b", "two"))).toBe("");
+  });
+
+  test("follows a new template, although a service that shares it is left outdated", async () => {
+    const lab = await withOwner();
+    await lab.put([service("b", "a")]);
+    expect(await refusals(lab, template("a", "two"), service("b", "a"))).toBe("");
+  });
+
+  test("is still taken by a request of an earlier release", async () => {
+    const lab = await withOwner();
+    lab.isGuarded = false;
+    expect(await refusals(lab, ...named("c", "two"))).toBe("");
+  });
+});

@@ -11,13 +11,14 @@
 import type { SubmissionDocument } from "../../../../contract/documents.ts";
 import type { Difference } from "../../../../plan/documents/difference.ts";
 import { breathe } from "../../../../runtime/in-turns.ts";
-import type { DefinitionWrite, ServiceState } from "../../../../services/desired-state.ts";
+import type { DefinitionState, DefinitionWrite, ServiceState } from "../../../../services/desired-state.ts";
 import { documentEdits } from "../../../../services/documents/document-edits.ts";
 import type { DefinitionDocument, InstanceDocument } from "../../../../services/documents/document-types.ts";
 import { type Submission, readSubmission } from "../../../../services/documents/documents.ts";
 import { type PresentInputs, outdatedReasons } from "../../../../services/inputs/outdated.ts";
 import { documentsOf } from "../../../../services/instance-details.ts";
 import { POOL_PREFIX } from "../../../../services/pools/extent.ts";
+import { asksRepair } from "../../../../services/put/put-request.ts";
 import { storedInstanceText } from "../../../intent/services/lifecycle/stored-instance.ts";
 import { type DocumentSources, orRefuse } from "../../../inventory/compile-context.ts";
 import { revertFinder } from "../reverted-puts.ts";
@@ -28,8 +29,8 @@ import { filedVersion, namesChangedBy } from "./document-history.ts";
 import { lastFiles } from "./last-files.ts";
 import { type LostEdit, lacksNewerPut } from "./lost-edits.ts";
 import { definitionDigest } from "../../../intent/changes/put-definitions.ts";
-import { newerDefinition } from "./newer-definitions.ts";
-import { newerEdits } from "./newer-edits.ts";
+import { newerDefinition, refuseLostDefinitionEdit } from "./newer-definitions.ts";
+import { newerServiceEdits, sourceOf } from "./newer-edits.ts";
 import { mayChange } from "../../../../services/put/unrecorded-inputs.ts";
 
 export interface NewerPuts {
@@ -63,7 +64,7 @@ export async function keepNewerPuts(
     renamed: [],
   };
   if (submission.directories === undefined)
-    return { ...result, lost: await lostBySingleFiles(sources, submission, files.live) };
+    return { ...result, lost: await lostBySingleFiles(sources, submission, files) };
   if (submission.repair === undefined) return result;
   const comparison = await comparisonFor(sources, submission);
   result.notCorrected.push(...(await newerDefinitions(comparison, files)));
@@ -77,12 +78,13 @@ export async function keepNewerPuts(
     await breathe();
     const { name } = file;
     const standing = await compareService(comparison, written.get(name) ?? file, file);
+    if (standing.kind === "file" || standing.kind === "both")
+      result.lost.push(...(await lostEdits(comparison, file, standing)));
     if (standing.kind === "file") instances.push(file);
     else if (standing.kind === "same") instances.push(...(await withoutUpgrade(texts, file, standing.service)));
     else if (standing.kind === "both" || isRepaired(comparison, name)) {
       instances.push(file);
       result.undone.push({ service: name, reason: "revert", decision: standing.decision });
-      if (standing.kind === "both") result.lost.push(...(await lostEdits(comparison, file, standing)));
     } else if (standing.kind === "removed") {
       const remedy = { kind: "removal", file: file.position.source, edits: [] } as const;
       result.notCorrected.push(newerPut(name, standing.decision, remedy));
@@ -99,33 +101,45 @@ export async function keepNewerPuts(
   return { ...result, instances, definitions };
 }
 
+/** For a file that replaces the stored document. */
 async function lostEdits(
   comparison: Comparison,
   file: InstanceDocument,
-  { service, filed, decision }: Extract<Standing, { readonly kind: "both" }>,
+  standing?: Standing,
 ): Promise<readonly LostEdit[]> {
-  if (asksRepair(comparison, file.name)) return [];
-  const version = await unlessPruned(filedVersion(comparison.history, service, filed, comparison.deviceNames));
-  return (await undoesEdit(comparison, file, service, version)) ? [{ file, decision, sources: ["pull"] }] : [];
+  const { submission, services, history, deviceNames } = comparison;
+  const service = services.get(file.name) ?? services.get(file.renamedFrom?.name ?? "");
+  if (service === undefined || submission.isGuarded !== true || asksRepair(submission, file.name)) return [];
+  if (standing?.kind === "both") {
+    const version = await unlessPruned(filedVersion(history, service, standing.filed, deviceNames));
+    if (await undoesEdit(comparison, file, service, version))
+      return [{ file, decision: standing.decision, sources: ["pull"] }];
+  }
+  const edits = await unlessPruned(newerServiceEdits(comparison, file, service));
+  if (edits === undefined) return [];
+  const isRecorded = history.originFiles.table.services?.some(({ name }) => name === service.name);
+  for (const version of edits.replaced)
+    if (await undoesEdit(comparison, file, service, version))
+      return [{ file, decision: edits.decision, sources: isRecorded ? ["pull", "export"] : ["export"] }];
+  return [];
 }
 
 /** Such a file is always put, so it loses a newer edit even if it is unchanged. */
 async function lostBySingleFiles(
   sources: DocumentSources & DocumentTerms,
   submission: SubmissionDocument,
-  instances: readonly InstanceDocument[],
+  files: ReadFiles,
 ): Promise<LostEdit[]> {
-  const onDisk = new Set(submission.files.flatMap(({ name, directory }) => (directory === undefined ? [] : name)));
+  const onDisk = new Set(submission.files.flatMap((file) => (sourceOf(submission, file) === "edit" ? [] : file.name)));
   if (onDisk.size === 0 || submission.isGuarded !== true) return [];
+  const isOnDisk = ({ position }: InstanceDocument | DefinitionDocument): boolean => onDisk.has(position.source);
   const comparison = await comparisonFor(sources, submission);
+  for (const [given, stored] of await unrepairedDefinitions(comparison, files))
+    if (isOnDisk(given)) await refuseLostDefinitionEdit(comparison, given, stored);
   const lost: LostEdit[] = [];
-  for (const file of instances) {
+  for (const file of files.live.filter(isOnDisk)) {
     await breathe();
-    if (!onDisk.has(file.position.source) || asksRepair(comparison, file.name)) continue;
-    const edits = await unlessPruned(newerEdits(comparison, file));
-    if (edits === undefined || !(await undoesEdit(comparison, file, edits.service, edits.filed))) continue;
-    const isRecorded = sources.history.originFiles.table.services?.some(({ name }) => name === edits.service.name);
-    lost.push({ file, decision: edits.decision, sources: isRecorded ? ["pull", "export"] : ["export"] });
+    lost.push(...(await lostEdits(comparison, file)));
   }
   return lost;
 }
@@ -168,26 +182,32 @@ async function comparisonFor(
   };
 }
 
-function asksRepair({ submission }: Comparison, name: string): boolean {
-  const { repair = submission.keepsOverrides !== true } = submission;
-  return typeof repair === "boolean" ? repair : repair.includes(name);
+function isRepaired({ submission, services }: Comparison, name: string): boolean {
+  return asksRepair(submission, name) && services.get(name)?.paused !== true;
 }
 
-function isRepaired(comparison: Comparison, name: string): boolean {
-  return asksRepair(comparison, name) && comparison.services.get(name)?.paused !== true;
-}
-
-/** The repair of a service also restores the definitions that it uses. */
-async function newerDefinitions(comparison: Comparison, { definitions, live }: ReadFiles): Promise<Difference[]> {
-  if (comparison.submission.repair === true) return [];
+/** Each with its stored document. The repair of a service also restores the definitions that it uses. */
+async function unrepairedDefinitions(
+  comparison: Comparison,
+  { definitions, live }: ReadFiles,
+): Promise<readonly (readonly [DefinitionDocument, DefinitionState])[]> {
+  if (asksRepair(comparison.submission)) return [];
   const repaired = live.filter(({ name }) => isRepaired(comparison, name));
   const used = repaired.flatMap(({ name }) => comparison.services.get(name) ?? []).flatMap(documentsOf);
   const restored = new Set([...used, ...repaired.map(({ definition }) => definition)].map(({ name }) => name));
-  const stored = new Map((await comparison.store.definitions()).map((each) => [each.name, each]));
+  const all = new Map((await comparison.store.definitions()).map((each) => [each.name, each]));
+  return definitions.flatMap((given) => {
+    const stored = all.get(given.name);
+    return stored === undefined || restored.has(given.name) ? [] : [[given, stored] as const];
+  });
+}
+
+async function newerDefinitions(comparison: Comparison, files: ReadFiles): Promise<Difference[]> {
   const found: Difference[] = [];
-  for (const given of definitions.filter(({ name }) => !restored.has(name))) {
-    const newer = await newerDefinition(comparison, given, stored.get(given.name));
-    if (newer !== undefined) found.push(newer);
+  for (const [given, stored] of await unrepairedDefinitions(comparison, files)) {
+    const newer = await newerDefinition(comparison, given, stored);
+    if (newer === undefined) await refuseLostDefinitionEdit(comparison, given, stored);
+    else found.push(newer);
   }
   return found;
 }

@@ -13,6 +13,7 @@ import type { InstanceDocument } from "../../../../services/documents/document-t
 import type { Explanation } from "../../../../services/ownership/explanation.ts";
 import { type DataMap, isSameData, writtenData } from "../../../../services/pull/data/document-data.ts";
 import { type Versions, mergeData } from "../../../../services/pull/data/merge-data.ts";
+import { type SubmissionOptions, repairHint } from "../../../../services/put/put-request.ts";
 import { refusal } from "../../../inventory/compile-context.ts";
 import type { UnfiledDiagnosticCode } from "./unfiled-services.ts";
 
@@ -47,22 +48,29 @@ function dataOf(document: InstanceDocument): DataMap {
 const UNWRITTEN: readonly Explanation["kind"][] = ["taken", "kept", "missing", "relinked", "left-alone"];
 
 /** A file that changes no configuration passes: a pull may have given it an override in place of the newer put's value. */
-export function refuseLostEdits(lost: readonly LostEdit[], explanations: readonly Explanation[]): void {
+export function refuseLostEdits(
+  submission: SubmissionOptions,
+  lost: readonly LostEdit[],
+  explanations: readonly Explanation[],
+): void {
   if (lost.length === 0) return;
   const writers = new Set(
     explanations.flatMap((each) => ("service" in each && !UNWRITTEN.includes(each.kind) ? each.service : [])),
   );
-  const errors = lost.filter(({ file }) => writers.has(file.name)).map(lostEditError);
+  const errors = lost.filter(({ file }) => writers.has(file.name)).map((each) => lostEditError(submission, each));
   if (errors.length > 0) throw refusal(errors);
 }
 
-function lostEditError({ file: { name, position }, decision, sources }: LostEdit): Diagnostic<UnfiledDiagnosticCode> {
+function lostEditError(
+  submission: SubmissionOptions,
+  { file: { name, position }, decision, sources }: LostEdit,
+): Diagnostic<UnfiledDiagnosticCode> {
   const ways = {
     pull: "with tenure pull DIR",
     export: `from the output of tenure service export ${name} --out NEW_DIR`,
   };
   const how = sources.map((source) => ways[source]).join(", or ");
-  const remedy = `add that change to the file ${how}; to undo it, add --repair ${name}`;
+  const remedy = `add that change to the file ${how}; to undo it, ${repairHint(submission, name)}`;
   return notPulled(`service ${name}`, position, decision, remedy);
 }
 
