@@ -7,16 +7,14 @@
  *     ip as-path access-list 1 permit ^64500$
  *      neighbor 192.0.2.1 filter-list 1 out
  *
+ * If a `match` line cannot be switched, its map is copied too, with the name of the list's copy.
  * The goal lacks the copy, so its removal is an ordinary edit, of the write and of any undo.
  */
-import { related } from "../../../codec/cli/predict/relations.ts";
-import { valueText } from "../../../codec/cli/statements.ts";
 import { sortNaturally } from "../../../model/natural-order.ts";
+import { addCopy, mapsAmong, renamedUses } from "../order/filter-copies.ts";
 import { freeName, isNameTaken } from "../order/free-names.ts";
 import type { Obstacle, Script } from "../order/script.ts";
-import { type Step, stepBeside, typed } from "../order/steps.ts";
-import { wordChanges } from "../order/word-changes.ts";
-import { pathOf } from "../placed-lines.ts";
+import { type Step, rewordingStep, typed } from "../order/steps.ts";
 import { type FilterName, type PolicyLine, filterId, renamed } from "../policy/policy-lines.ts";
 
 /** A community list with a lower number is a standard one, so its copy needs such a number too. */
@@ -27,14 +25,38 @@ export function rewriteBehindCopy(script: Script, entries: readonly PolicyLine[]
   const filter = entries[0]?.unnumberedIn;
   const name = filter && copyName(script, filter);
   if (filter === undefined || name === undefined) return false;
-  const copy = { ...filter, name, id: filterId(filter.source, name) };
-  const obstacle = script.allOrNone([
-    () => script.add({ blocks: [], lines: entries.map(({ text }) => typed(renamed(text, filter, name))) }),
-    () => switchUsers(script, filter, copy),
-    () => script.add(rewrite),
-    () => switchUsers(script, copy, filter),
-  ]);
-  return obstacle === undefined;
+  const behind = (maps: readonly FilterName[]): boolean => {
+    const copy = named(filter, name);
+    const copies = maps.map((map) => [map, named(map, freeName(script, map))] as const);
+    const pairs = [...copies, [filter, copy] as const];
+    const stays = new Set(copies.flat().map(({ id }) => id));
+    const obstacle = script.allOrNone([
+      () => script.add({ blocks: [], lines: entries.map(({ text }) => typed(renamed(text, filter, name))) }),
+      ...copies.map(
+        ([map, other]) =>
+          () =>
+            addCopy(script, map, other.name, (line) => renamedUses(line, filter, name)),
+      ),
+      ...pairs.map(
+        ([from, to]) =>
+          () =>
+            switchUsers(script, from, to, stays),
+      ),
+      () => script.add(rewrite),
+      ...pairs.map(
+        ([to, from]) =>
+          () =>
+            switchUsers(script, from, to, stays),
+      ),
+    ]);
+    return obstacle === undefined;
+  };
+  const maps = mapsAmong(script.judge.now.filters.usersOf(filter.id));
+  return behind([]) || (maps.length > 0 && behind(maps));
+}
+
+function named(filter: FilterName, name: string): FilterName {
+  return { ...filter, name, id: filterId(filter.source, name) };
 }
 
 function copyName(script: Script, filter: FilterName): string | undefined {
@@ -44,24 +66,26 @@ function copyName(script: Script, filter: FilterName): string | undefined {
   return numbers.reverse().find((name) => !isNameTaken(script, { ...filter, name }));
 }
 
-function switchUsers(script: Script, from: FilterName, to: FilterName): Obstacle | undefined {
-  const { filters } = script.judge.now;
-  for (const user of sortNaturally(filters.usersOf(from.id), ({ id }) => id)) {
+/** Except for the lines of the maps with the ids in `stays`. */
+function switchUsers(
+  script: Script,
+  from: FilterName,
+  to: FilterName,
+  stays: ReadonlySet<string>,
+): Obstacle | undefined {
+  const users = (): readonly PolicyLine[] =>
+    script.judge.now.filters.usersOf(from.id).filter(({ part }) => !stays.has(part?.filter.id ?? ""));
+  for (const user of sortNaturally(users(), ({ id }) => id)) {
     const step = switchingStep(script, user, from, to.name);
     const obstacle: Obstacle | undefined = step ? script.add({ ...step, keepsPolicy: true }) : { kind: "waits" };
     if (obstacle !== undefined) return obstacle;
   }
-  return filters.usersOf(from.id).length === 0 ? undefined : { kind: "waits" };
+  return users().length === 0 ? undefined : { kind: "waits" };
 }
 
 /** Undefined if the line would have to be removed first. A device appends a name, so only the last can be exchanged. */
 function switchingStep({ state }: Script, user: PolicyLine, from: FilterName, name: string): Step | undefined {
   const { line, text, uses } = user;
   const use = uses.at(-1);
-  if (use?.id !== from.id) return undefined;
-  const step = stepBeside(state, line, renamed(text, use, name));
-  if (related(state, pathOf(line), "additive").length === 0) return step;
-  const names = valueText(line) ?? "";
-  const switched = names.slice(0, -use.name.length) + name;
-  return { ...step, lines: wordChanges(line, names, switched).map(typed) };
+  return use?.id === from.id ? rewordingStep(state, line, text, renamed(text, use, name)) : undefined;
 }

@@ -4,18 +4,18 @@
  */
 import { isBlock } from "../../../codec/cli/pattern.ts";
 import { filled } from "../../../codec/cli/patterns/template.ts";
-import { hasSecret } from "../../../codec/cli/statements.ts";
 import { type CodedText, coded } from "../../../model/coded-text.ts";
 import { sortNaturally } from "../../../model/natural-order.ts";
 import type { LineEdit } from "../line-edits.ts";
 import { lineText } from "../placed-lines.ts";
 import type { Channel } from "../policy/channels.ts";
-import { type FilterName, type PolicyLine, ownFilterId, renamed } from "../policy/policy-lines.ts";
+import { ownFilterId } from "../policy/policy-lines.ts";
+import { switchToCopy } from "./filter-copies.ts";
 import { freeName } from "./free-names.ts";
 import { shutdownGap } from "./gaps.ts";
 import { makeEdit } from "./make-edit.ts";
 import type { Obstacle, Script, Tolerance } from "./script.ts";
-import { type Step, settingStep, stepBeside, typed } from "./steps.ts";
+import { settingStep, stepBeside, typed } from "./steps.ts";
 
 /**
  * A new route-map entry matches every route until it has a `match` line. With the opposite action it may do what the rest of
@@ -26,22 +26,6 @@ export function createInverted(script: Script, edit: LineEdit, tolerance: Tolera
   if (line?.part?.role !== "entry" || !isBlock(edit.pattern) || script.judge.now.lines.has(edit.id)) return false;
   const text = lineText(edit, line.part.permits ? "deny" : "permit");
   return script.add(stepBeside(script.state, edit, text), tolerance) === undefined;
-}
-
-/** Copies the filter as it is, and switches its users to the copy. */
-export function switchToCopy(script: Script, filter: FilterName, name: string): Obstacle | undefined {
-  const { judge, state } = script;
-  const users = judge.now.filters
-    .usersOf(filter.id)
-    .filter(({ part }) => part === undefined || judge.isInUse(part.filter.id));
-  if (users.length === 0 || users.some(({ line }) => hasSecret(line))) return { kind: "waits" };
-  const entries = judge.now.filters.entriesOf(filter.id).flatMap((lines) => copyOfEntry(script, lines, name));
-  const switches = sortNaturally(users, ({ id }) => id).map(({ line, text, uses }) => {
-    const places = uses.filter(({ id }) => id === filter.id).sort((a, b) => b.at - a.at);
-    const switched = places.reduce((result, use) => renamed(result, use, name), text);
-    return stepBeside(state, line, switched);
-  });
-  return script.allOrNone([...entries, ...switches].map((step) => () => script.add(step)));
 }
 
 /** A device may refuse a filter for a member while it inherits the same one. So the group uses a copy meanwhile. */
@@ -100,15 +84,6 @@ export function detourNotes(script: Script): readonly CodedText[] {
         `The temporary ${id} keeps the old policy in force, as a direct edit could leak or drop routes`,
       ),
     );
-}
-
-function copyOfEntry({ state }: Script, lines: readonly PolicyLine[], name: string): readonly Step[] {
-  const head = lines.find(({ part }) => part?.role === "entry");
-  if (head?.part === undefined) return [];
-  const step = stepBeside(state, head.line, renamed(head.text, head.part.filter, name));
-  const clauses = lines.filter((each) => each !== head && each.line.pattern.value?.type !== "note");
-  clauses.sort((a, b) => a.line.pattern.rank - b.line.pattern.rank || (a.text < b.text ? -1 : 1));
-  return [{ ...step, lines: [...step.lines, ...clauses.map(({ text }) => typed(text))] }];
 }
 
 /** Creates a peer in the shut-down state. */

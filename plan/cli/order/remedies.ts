@@ -3,7 +3,8 @@ import { lineAt } from "../../../codec/cli/predict/state.ts";
 import { type LineEdit, editOf } from "../line-edits.ts";
 import { type PlacedLine, pathOf } from "../placed-lines.ts";
 import { filterId } from "../policy/policy-lines.ts";
-import { bindBesideCopy, createHeld, createInverted, rebindBehindGuard, shutDown, switchToCopy } from "./detours.ts";
+import { bindBesideCopy, createHeld, createInverted, rebindBehindGuard, shutDown } from "./detours.ts";
+import { switchToCopiedMaps, switchToCopy } from "./filter-copies.ts";
 import { freeName } from "./free-names.ts";
 import { makeEdit, removeLines } from "./make-edit.ts";
 import { removeForFixedLine } from "./replace-block.ts";
@@ -95,10 +96,11 @@ function copy({ script, copied }: Progress, edit: LineEdit, kind: "map" | "list"
   if (filter === undefined || copied.has(filter.id) || (filter.source.clauses === undefined) !== (kind === "list"))
     return false;
   const name = freeName(script, filter);
-  if (switchToCopy(script, filter, name) !== undefined) return false;
-  copied.add(filter.id);
-  copied.add(filterId(filter.source, name));
-  return true;
+  const isSwitched = switchToCopy(script, filter, name) === undefined;
+  const ids = isSwitched ? [filter.id, filterId(filter.source, name)] : [];
+  if (!isSwitched && kind === "list") ids.push(...switchToCopiedMaps(script, filter, name));
+  for (const id of ids) copied.add(id);
+  return ids.length > 0;
 }
 
 /** Also removes blockers that the goal has. They are written again. */

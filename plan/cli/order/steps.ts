@@ -101,6 +101,14 @@ export function stepBeside(state: CliState, line: PlacedLine, text: string): Ste
   return { blocks: [...blocks, { ...typed(text), exit: exitOf(line) }], lines: [] };
 }
 
+/** Turns a present line, additive or not, from `text` into `wanted`. They differ only in the value. */
+export function rewordingStep(state: CliState, line: PlacedLine, text: string, wanted: string): Step {
+  const step = stepBeside(state, line, wanted);
+  if (related(state, pathOf(line), "additive").length === 0) return step;
+  const value = valueText(line) ?? "";
+  return { ...step, lines: wordChanges(line, value, wanted.slice(text.length - value.length)).map(typed) };
+}
+
 export function typed(text: string): Typed {
   return { text, shown: text };
 }

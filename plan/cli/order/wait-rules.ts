@@ -87,8 +87,12 @@ function forFilters({ script, copied, waits }: Context, edit: LineEdit, line: Po
   const filter = line && ownFilterId(line);
   if (filter === undefined) return;
   if (!script.judge.goal.filters.has(filter)) waits.awaits(edit, `use ${filter}`);
-  if (line?.unnumberedIn !== undefined && !script.judge.isInUse(filter)) waits.holds(edit, `build ${filter}`);
-  else if (copied.has(filter) || !script.judge.old.filters.has(filter)) waits.holds(edit, `build ${filter}`);
+  const { judge } = script;
+  const isSetAside = copied.has(filter) || (line?.unnumberedIn !== undefined && !judge.isInUse(filter));
+  if (isSetAside || !judge.old.filters.has(filter)) waits.holds(edit, `build ${filter}`);
+  // Its maps may have been copied with it.
+  if (isSetAside && judge.goal.filters.has(filter))
+    for (const id of judge.now.filters.withDependents([filter])) waits.holds(edit, `build ${id}`);
 }
 
 /** A peer gets its default route before its outbound filters are rebound, and keeps it until they are complete. */
