@@ -86,7 +86,7 @@ function inBestOrder(
 
 /** A gap makes the operations nearest to its cause disruptive. A gap that only the undo has is a warning. */
 export function gapEffects(
-  { gaps, undoGaps }: PlannedCommands,
+  { gaps, undoGaps }: Pick<PlannedCommands, "gaps" | "undoGaps">,
   operations: readonly Operation[],
 ): readonly CodedEffect[] {
   const index = new PathIndex<string>();

@@ -7,6 +7,7 @@ import { formatGnmiPath } from "../../codec/path/gnmi-path-text.ts";
 import { formatXml } from "../../codec/xml/format-xml.ts";
 import { layOut } from "../../codec/xml/xml-layout.ts";
 import { describeXmlError } from "../../codec/xml/xml-result.ts";
+import { messagesOf } from "../../model/coded-text.ts";
 import { type Result, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import { formatInstancePath } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
@@ -18,6 +19,7 @@ import { type GnmiSetRequest, type GnmiUpdate, renderGnmiSet } from "./render-gn
 import { renderYangPatch } from "./render-yang-patch.ts";
 import { type Dialect, dialectOf } from "../../codec/cli/dialect.ts";
 import { type CommandOptions, commandLines, commandsBetween, undoCommands } from "../cli/commands.ts";
+import { gapEffects } from "../cli/planned-commands.ts";
 import { commandWarnings } from "../cli/read-only.ts";
 import type { DeviceProfile } from "../device/device-profile.ts";
 import { applyOperations } from "../compare/apply-operations.ts";
@@ -89,11 +91,18 @@ function writeCommands(dialect: Dialect, planned: PlannedOperations): Result<Pro
   const { observed, operations, profile } = planned;
   const warnings = commandWarnings(profile);
   if (warnings.kind === "error") return warnings;
-  return mapOk(commandsBetween(dialect, observed, applyOperations(observed, operations), planned), ({ commands }) => ({
-    requests: commandLines(commands, "text").map((line) => `${line}\n`),
-    wholeLists: [],
-    ...(warnings.value.length > 0 && { warnings: warnings.value }),
-  }));
+  const expected = applyOperations(observed, operations);
+  // An atomic commit has no gaps between its commands.
+  const actsAtOnce = ["terminal", "ios-archive"].includes(profile?.shell?.write ?? "");
+  return mapOk(commandsBetween(dialect, observed, expected, planned), ({ commands, gaps }) => {
+    const undoGaps = actsAtOnce && gaps.length === 0 ? undoCommands(dialect, expected, observed).gaps : [];
+    const all = [...warnings.value, ...(actsAtOnce ? messagesOf(gapEffects({ gaps, undoGaps }, [])) : [])];
+    return {
+      requests: commandLines(commands, "text").map((line) => `${line}\n`),
+      wholeLists: [],
+      ...(all.length > 0 && { warnings: all }),
+    };
+  });
 }
 
 function writeSetLines(before: DataTree, after: DataTree): Result<ProtocolText> {
