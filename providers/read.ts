@@ -25,6 +25,8 @@ export interface ConfigRead extends ScopedRead, Pick<ReadTree, "unmanagedContent
   /** The device named identities with their module in the keys of its paths (gNMI). */
   readonly qualifiesKeys?: true;
   readonly reply?: ReplyDigest;
+  /** Only from `readPartly`: the daemons that do not run. Their lines are unknown, so the read is no version of the device. */
+  readonly stopped?: readonly string[];
   readonly datastore: string;
   readonly defaultsMode: "explicit" | "trim" | "report-all" | "report-all-tagged";
   /** The server's own basic mode (RFC 6243), which decides what absence means. */
@@ -77,6 +79,15 @@ export interface ReadConfig {
 
 export function canReadConfig(connection: DeviceConnection): connection is DeviceConnection & ReadConfig {
   return "readConfig" in connection;
+}
+
+export interface ReadPartly {
+  /** The configuration of the daemons that still run. */
+  readonly readPartly: (schema: Schema) => Promise<ConfigRead>;
+}
+
+export function canReadPartly(connection: DeviceConnection): connection is DeviceConnection & ReadPartly {
+  return "readPartly" in connection;
 }
 
 /** For protocols that do not tell a default from a configured value: a leaf at its default is then never a difference. */

@@ -18,7 +18,7 @@ import type {
 } from "../capability.ts";
 import { ProviderError } from "../error.ts";
 import type { ReadState, ReadTables } from "../read-state.ts";
-import { type ReadConfig, digestOfParts, readsOf } from "../read.ts";
+import { type ReadConfig, type ReadPartly, digestOfParts, readsOf } from "../read.ts";
 import type { ProviderRegistry } from "../registry.ts";
 import { connectSsh } from "../transport/ssh-connection.ts";
 import type { WriteConfig } from "../write.ts";
@@ -31,7 +31,8 @@ import { identityRows } from "./identity.ts";
 import { awaitLogin, prepare } from "./login.ts";
 import { groupsIn } from "./output-groups.ts";
 import { cliPrefixSource } from "./read-prefixes.ts";
-import { readRunning, runningDaemons } from "./read-running.ts";
+import type { Schema } from "../../model/schema.ts";
+import { readPartly, readRunning, runningDaemons } from "./read-running.ts";
 import { readStatus } from "./read-status.ts";
 import { Shell, matchesAny, refusedSetup } from "./shell.ts";
 import { cliWriter, mechanismOf } from "./write/cli-writer.ts";
@@ -63,6 +64,7 @@ type CliConnection = DeviceConnection &
   ListModules &
   FetchModule &
   ReadConfig &
+  Partial<ReadPartly> &
   ReadState &
   ReadTables &
   WriteConfig &
@@ -113,6 +115,7 @@ async function connectCli(request: ConnectRequest): Promise<CliConnection> {
       fetchModule: async ({ name }) =>
         name === CLI_MODULE ? dialectModule({ ...dialect, daemons: await runningDaemons(shell, rules) }) : undefined,
       ...readsOf((schema) => readRunning(shell, rules, schema, profile.facts?.patterns)),
+      ...(rules.daemons !== undefined && { readPartly: (schema: Schema) => readPartly(shell, rules, schema) }),
       readState: (schema, path) => readStatus(shell, profile, schema, path),
       tableSource: () => cliTableSource(rules, readOutput, shell.skippedReads),
       prefixSource: () => rules.prefixes && cliPrefixSource(rules.prefixes, readOutput),

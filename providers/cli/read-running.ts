@@ -43,6 +43,16 @@ export async function readRunning(
   return { digest, parse: () => withReplyDigest({ ...configRead(shell, schema, lines), remarks }, digest) };
 }
 
+/** Without the guards, which refuse a router whose daemon is down. */
+export async function readPartly(shell: Shell, rules: ShellRules, schema: Schema): Promise<ConfigRead> {
+  const dialect = requireDialect(shell, schema);
+  const { lines } = await readLines(shell, rules, dialect);
+  const running = await runningDaemons(shell, { ...rules, guards: [] });
+  const stopped = dialect.daemons.filter((each) => !running.includes(each));
+  if (stopped.length === 0) return (await readRunning(shell, rules, schema)).parse();
+  return { ...configRead(shell, schema, await withExtraLines(shell, dialect, lines)), stopped };
+}
+
 /** A read in configuration mode, between two commands of a write. */
 export async function readInMode(shell: Shell, show: string, prompt: string, schema: Schema): Promise<ConfigRead> {
   const dialect = requireDialect(shell, schema);

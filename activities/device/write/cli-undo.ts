@@ -49,7 +49,7 @@ async function visit(
 ): Promise<string | undefined> {
   const verdict = await verdictOn(attempt, running);
   const { operations = [], spared = [] } = verdict.kind === "compensate" ? verdict : {};
-  const undo = { refused, spared, owed: await owedByUndo(attempt) };
+  const undo = { refused, spared, owed: await owedByUndo(attempt), stopped: running.read.stopped };
   const target = applyOperations(running.tree, operations);
   const commands = allowedUndo(dialect, running.tree, target, undo);
   if (commands.length === 0) return undefined;

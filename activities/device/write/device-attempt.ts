@@ -240,8 +240,10 @@ export class DeviceAttempt {
     return heldSinceWrite(this.base, { live, written: await this.observed(this.#progress.written) });
   }
 
-  /** Stores a read, and reports it for running history. Returns the digest of its observation. */
+  /** Stores a read, and reports a whole one for running history. Returns the digest of its observation. */
   async keep(running: Snapshot): Promise<string> {
+    if (running.read.stopped !== undefined)
+      return (await this.services.documents.keep(this.device, this.base, running.read, true)).observation;
     const stored = await this.store(running);
     const purpose = { source: "apply", started: running.readAt, ...this.#authorOf(running) } as const;
     await this.services.documents.reports.send(this.device.id, stored, purpose);

@@ -8,13 +8,16 @@ import { verdictOn } from "./evidence.ts";
 import { finish, keepPending } from "./outcome.ts";
 import { awaitLateCommit, cancelPending } from "./pending-commit.ts";
 import { StepError, asRefusal, failureKind } from "./step-error.ts";
+import { StoppedDaemonsError, readAfterWrite, undoOtherDaemons } from "./stopped-daemons.ts";
 import { type WriteSession, tryLocks, withWriteSession } from "./write-session.ts";
 
 export function undoDevice(attempt: DeviceAttempt): Promise<void> {
   return withWriteSession(attempt, async (session) => {
     const refusal = attempt.job.timerLeftMs > 0 ? await cancelIfPossible(session) : undefined;
     await tryLocks(session, async (lockRefusal) => {
-      const running = await session.readRunning();
+      const running = await readAfterWrite(session).catch((error: unknown) =>
+        error instanceof StoppedDaemonsError ? undoOtherDaemons(session, error) : Promise.reject(error),
+      );
       const verdict = await verdictOn(attempt, running);
       if (verdict.kind === "pending")
         throw new StepError("busy", `the commit is still pending${refusal === undefined ? "" : `: ${refusal}`}`);

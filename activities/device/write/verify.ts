@@ -17,6 +17,7 @@ import { canonicalText } from "../../../graph/documents/typed-documents.ts";
 import { contradictedSecrets } from "./contradicted-secrets.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { StepError, failureKind, isServerOutage } from "./step-error.ts";
+import { StoppedDaemonsError, readAfterWrite } from "./stopped-daemons.ts";
 import { type WriteSession, isRunningLockRefused, withReadSession, withWriteSession } from "./write-session.ts";
 
 const SHOWN_LINES = 8;
@@ -29,7 +30,7 @@ export async function verifyDevice(attempt: DeviceAttempt): Promise<void> {
   const probes = commitClass === "two-phase" && pendingBlocksLock === undefined;
   const read = async (session: WriteSession): Promise<Snapshot> => {
     if (probes) await attempt.report({ pendingBlocksLock: await isRunningLockRefused(session) });
-    return session.readRunning();
+    return readAfterWrite(session);
   };
   const running = await withWriteSession(attempt, read, "next").catch((error: unknown) => {
     throw loginFailure(attempt, error);
@@ -48,7 +49,7 @@ export async function verifyBeside(session: WriteSession): Promise<void> {
 export async function readFromNewLogin(attempt: DeviceAttempt): Promise<Snapshot> {
   for (let count = 1; ; count += 1) {
     try {
-      return await withReadSession(attempt, ({ readRunning }) => readRunning(), "next");
+      return await withReadSession(attempt, readAfterWrite, "next");
     } catch (error) {
       if (count === LOGIN_ATTEMPTS || failureKind(error) === "failed") throw loginFailure(attempt, error);
       await Context.current().sleep(LOGIN_PAUSE_MS);
@@ -57,7 +58,7 @@ export async function readFromNewLogin(attempt: DeviceAttempt): Promise<Snapshot
 }
 
 function loginFailure(attempt: DeviceAttempt, error: unknown): Error {
-  if (isServerOutage(error)) return error;
+  if (isServerOutage(error) || error instanceof StoppedDaemonsError) return error;
   // The credentials worked before the change, so the provider's advice to correct them does not apply.
   const cause = attempt.describe(isProviderError(error) ? error.message : error);
   const next = attempt.approved.section.credentials?.after;

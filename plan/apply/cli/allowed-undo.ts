@@ -13,6 +13,8 @@ export interface UndoLimits {
   readonly spared: readonly string[];
   /** The soft refreshes that an earlier visit did not reach. */
   readonly owed?: readonly string[];
+  /** The daemons that would refuse their lines, because they do not run. */
+  readonly stopped?: readonly string[] | undefined;
 }
 
 /** Identifies a command without its values, which may be secret. */
@@ -22,7 +24,9 @@ export function commandKey({ mode, shown, path, isAction }: Command): string {
 }
 
 export function allowedUndo(dialect: Dialect, now: DataTree, target: DataTree, limits: UndoLimits): readonly Command[] {
-  const commands = withoutBarredLines(dialect, now, target, limits);
+  const { stopped } = limits;
+  const running = stopped && { ...dialect, daemons: dialect.daemons.filter((each) => !stopped.includes(each)) };
+  const commands = withoutBarredLines(running ?? dialect, now, target, limits);
   const own = commands.flatMap(({ isAction, text }) => (isAction === true ? text : []));
   const actions = [...new Set([...(limits.owed ?? []), ...own])].filter((text) => !limits.refused.includes(text));
   return [...commands.filter(isLine), ...actions.map(actionCommand)];

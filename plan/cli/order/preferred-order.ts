@@ -73,7 +73,8 @@ function lateness({ task, reader }: Script, edit: LineEdit, added: ReadonlySet<s
     return "replaced";
   if (task.after.roots.has(nodeKey(top.node))) return undefined;
   if (top.pattern.has.late === true || reader.read(edit)?.part !== undefined) return "unused";
-  return top.pattern.has.late === undefined || added.has(collisionKey(edit)) ? undefined : "replaced";
+  if (top.pattern.has.late === undefined || added.has(collisionKey(edit))) return undefined;
+  return isBlock(top.pattern) ? "unused" : "replaced";
 }
 
 function inWrittenOrder({ written, dialect }: Task, edits: readonly TimedEdit[]): readonly TimedEdit[] {

@@ -129,3 +129,14 @@ test("a large community of none is removed before another is set", () => {
   const entry = "route-map M permit 1\n set large-community";
   expect(sent(`${entry} none`, `${entry} 1:1:1`)).toContain("no set large-community; set large-community 1:1:1");
 });
+
+test("addresses are removed before their EIGRP process, whose daemon would crash otherwise", () => {
+  const before = read("interface e1\n ip address 10.0.1.1/24\nrouter eigrp 1\n network 0.0.0.0/0");
+  const sent = (after: string): string =>
+    valueOf(commandsBetween(dialect, before, read(after)))
+      .commands.map(({ text }) => text)
+      .join(";");
+  expect(sent("interface e2\n ip router isis A\nrouter isis A")).toMatch(/no ip address .*;no router eigrp 1/u);
+  expect(sent("interface e1\n ip address 10.0.2.1/24")).toMatch(/no ip address .*;no router eigrp 1/u);
+  expect(sent("interface e1\n ip address 10.0.1.1/24\nrouter eigrp 2")).toMatch(/^no router eigrp 1;router eigrp 2/u);
+});
