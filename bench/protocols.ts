@@ -21,6 +21,7 @@ import { type NetworkEncoding, generateNetwork } from "./model/generate.ts";
 import { benchModules } from "./model/modules.ts";
 import { PROTOCOLS, type Protocol, type ReadTask } from "./protocols/clients.ts";
 import { cliFigures } from "./protocols/cli-drift.ts";
+import { listFigures } from "./protocols/cli-lists.ts";
 import { planningFigures } from "./protocols/cli-planning.ts";
 import { readingFigures } from "./protocols/cli-reading.ts";
 import { filterFigures } from "./protocols/filter-effects.ts";
@@ -36,6 +37,7 @@ export const protocolsBench: Bench = {
   sizes: {},
   parts: {
     cli: cliFigures,
+    "cli-lists": listFigures,
     "cli-planning": planningFigures,
     "cli-reading": readingFigures,
     filters: filterFigures,

@@ -20,7 +20,7 @@ export const LARGE_UNIT_TESTS = [
   ...tests("golden", "whole-plan"),
   ...tests("unit/analysis", "impact/references search-like-grep"),
   ...tests("unit/cli", "access busy-commands fallback-patterns kept-paths loading offline-text order policy-effects"),
-  ...tests("unit/cli", "reading"),
+  ...tests("unit/cli", "reading replaced-lists"),
   ...tests("unit/client", "cli-compare cli-init cli-offline-profile cli-offline-service cli-site compliance-offline"),
   ...tests("unit/client", "input-limits"),
   ...tests("unit/codec", "codec-cases codec-hostile"),

@@ -21,6 +21,7 @@ import { claimScopes, claimYields, computesEntries } from "../exclusive/rule-cla
 import { withKeyYields } from "./key-yields.ts";
 import type { Steps } from "../../model/steps.ts";
 import { linesYields } from "../lines/line-yields.ts";
+import { StatedLists } from "../lines/stated-lists.ts";
 import { withNamedLines } from "../dialects/named-yields.ts";
 
 interface Compilation {
@@ -28,7 +29,12 @@ interface Compilation {
   readonly target: CompileTarget;
   readonly budget: CompileBudget;
   readonly runner: RoundRunner;
+  readonly lists: StatedLists;
 }
+
+type Yields = Result<readonly Yield[]>;
+/** A function is called after the last round. */
+type Round = Yields | (() => Yields);
 
 /**
  * Everything the instance yields on one device, typed against the device's schema. Needs `parameters` as
@@ -45,13 +51,18 @@ export function* compileInstance(
   if (rules.kind === "error") return rules;
   const budget = target.budget ?? new CompileBudget();
   const runner = new RoundRunner(scopeOn(target, parameters), budget);
-  const compilation = { service: instance.name, target, budget, runner };
-  const results: Result<readonly Yield[]>[] = [];
+  const compilation = { service: instance.name, target, budget, runner, lists: new StatedLists() };
+  const made: Round[] = [];
   for (const rule of rules.value)
     for (const rounds of [ruleYields(rule, compilation), ruleClaims(rule, compilation)])
       for (const result of rounds)
         if (result === undefined) yield;
-        else results.push(result);
+        else made.push(result);
+  const results: Yields[] = [];
+  for (const round of made) {
+    if (typeof round === "function") yield;
+    results.push(typeof round === "function" ? round() : round);
+  }
   const stated = allOk(results);
   const all = stated.kind === "ok" ? withKeyYields(withNamedLines(stated.value.flat(), target.schema), target) : stated;
   if (all.kind === "ok") return all;
@@ -63,19 +74,20 @@ export function* compileInstance(
   );
 }
 
-function* ruleYields(
-  compiled: CompiledRule,
-  compilation: Compilation,
-): Generator<Result<readonly Yield[]> | undefined> {
-  const { runner, target, budget } = compilation;
+function* ruleYields(compiled: CompiledRule, compilation: Compilation): Generator<Round | undefined> {
+  const { runner, target, budget, lists } = compilation;
   const { rule, lines } = compiled;
   let place: Result<NodePlace> | undefined;
   let isEmpty = true;
-  const yieldsIn = (scope: Scope): Result<readonly Yield[]> => {
+  const yieldsIn = (scope: Scope): Round => {
     if (lines !== undefined)
-      return linesYields(lines, { base: baseOf(rule, compilation), target, rule, scope, budget });
+      return linesYields(lines, { base: baseOf(rule, compilation), target, rule, scope, budget }, lists);
     place ??= placeOf(rule, target);
     return place.kind === "ok" ? roundYields(compiled, place.value, scope, compilation) : place;
+  };
+  const counted = (made: Yields): Yields => {
+    const more = Math.max((made.kind === "ok" ? made.value : made.diagnostics).length - 1, 0);
+    return runner.count(compiled.rounds, more) ?? made;
   };
   for (const scope of runner.scopes(compiled.rounds)) {
     if (scope?.kind !== "ok") {
@@ -84,8 +96,7 @@ function* ruleYields(
     }
     const made = yieldsIn(scope.value);
     isEmpty = false;
-    const more = Math.max((made.kind === "ok" ? made.value : made.diagnostics).length - 1, 0);
-    yield runner.count(compiled.rounds, more) ?? made;
+    yield typeof made === "function" ? () => counted(made()) : counted(made);
   }
   // Only a round shows which list the lines are in, so a list without entries would go unclaimed.
   if (lines !== undefined && rule.exclusive && rule.for.length > (isEmpty || rule.when !== undefined ? 0 : 1))

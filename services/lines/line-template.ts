@@ -32,6 +32,8 @@ export interface FilledLine {
   /** Within the rule's text. */
   readonly number: number;
   readonly position: SourcePosition;
+  /** It claims its list, as if the rule were `exclusive`. */
+  readonly isExclusive?: boolean;
 }
 
 export interface FilledText {

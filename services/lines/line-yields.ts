@@ -10,11 +10,12 @@ import type { Template } from "../compile/expression.ts";
 import { type YieldContext, bareYield, inListedOrder } from "../compile/node-yields.ts";
 import { ruleProblem } from "../compile/rule-problem.ts";
 import type { Yield } from "../compile/yield.ts";
-import { type FilledLine, type LinesRound, filledLines } from "./line-template.ts";
+import { type FilledLine, type FilledText, type LinesRound, filledLines } from "./line-template.ts";
 import { absencePath } from "../dialects/text-paths.ts";
 import { schemaAlong } from "../../plan/schema-along.ts";
 import { presentState } from "./present-lines.ts";
-import { spelledLines } from "./spelled-lines.ts";
+import { spelledLines, typeRound } from "./spelled-lines.ts";
+import type { StatedLists } from "./stated-lists.ts";
 import { secretWords } from "./line-secrets.ts";
 import { setSyntaxOf } from "../../codec/set-text/syntax.ts";
 import { claimedList } from "./claimed-list.ts";
@@ -30,7 +31,8 @@ interface Placed extends Place {
   readonly node: DataNode;
 }
 
-export function linesYields(template: Template, round: LinesRound): Yields {
+/** A function must be called after the last round of the service: the round has entries of `lists`. */
+export function linesYields(template: Template, round: LinesRound, lists: StatedLists): Yields | (() => Yields) {
   const { schema, device, desired } = round.target;
   const syntax = setSyntaxOf(schema);
   if (syntax !== undefined) return setLineYields(syntax, template, round);
@@ -46,10 +48,17 @@ export function linesYields(template: Template, round: LinesRound): Yields {
     ]);
   const filled = filledLines(template, dialect, round.scope, round.budget);
   if (filled.kind === "error") return filled;
-  const lines = spelledLines(dialect, presentState(dialect, schema, desired?.items), filled.value);
-  return lines.kind === "ok"
-    ? blockYields({ schema, pattern: dialect.root, schemas: schema.roots, path: [] }, lines.value, round)
-    : lines;
+  const state = presentState(dialect, schema, desired?.items);
+  const yieldsOf = (text: FilledText, typing = typeRound(dialect, state, text)): Yields => {
+    const lines = spelledLines(dialect, text, typing);
+    return lines.kind === "ok"
+      ? blockYields({ schema, pattern: dialect.root, schemas: schema.roots, path: [] }, lines.value, round)
+      : lines;
+  };
+  const typing = typeRound(dialect, state, filled.value);
+  const { absent, exclusive } = round.rule;
+  const complete = absent ? undefined : lists.note(state, filled.value, typing.typed, exclusive === true);
+  return complete === undefined ? yieldsOf(filled.value, typing) : () => yieldsOf(complete());
 }
 
 function blockYields(place: Place, lines: readonly FilledLine[], round: LinesRound): Yields {
@@ -108,7 +117,9 @@ function lineYields(place: Place, line: FilledLine, round: LinesRound): Yields {
     !round.rule.absent && (line.children.length === 0 || match.step.value !== undefined || own.pattern.isOrdered);
   const parts = [
     isStated ? statedYields(own, match, line, { ...round, base }) : ok([]),
-    round.rule.exclusive && line.children.length === 0 ? claim(chain, base) : blockYields(own, line.children, round),
+    (round.rule.exclusive === true || line.isExclusive === true) && line.children.length === 0
+      ? claim(chain, base)
+      : blockYields(own, line.children, round),
   ];
   return mapOk(allOk(parts), (all) => all.flat());
 }

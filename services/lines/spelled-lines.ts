@@ -1,7 +1,8 @@
 /** The lines of one round of a rule, in the spelling of one device. */
 import type { Dialect } from "../../codec/cli/dialect.ts";
+import { sequencedEntry } from "../../codec/cli/lists/sequenced-lists.ts";
 import type { Prediction, StatedLine } from "../../codec/cli/predict/predict.ts";
-import { type CliState, withMode } from "../../codec/cli/predict/state.ts";
+import { type CliState, chainOf, withMode } from "../../codec/cli/predict/state.ts";
 import type { Line } from "../../codec/cli/split-lines.ts";
 import {
   type LineProblem,
@@ -12,7 +13,7 @@ import {
 } from "../../codec/cli/typed/line-problems.ts";
 import { shortNegation } from "../../codec/cli/typed/miss-reports.ts";
 import { type Miss, missedLines } from "../../codec/cli/typed/missed-lines.ts";
-import { isRespelled, respellLines } from "../../codec/cli/typed/respell-lines.ts";
+import { type Respelled, isRespelled, respellLines } from "../../codec/cli/typed/respell-lines.ts";
 import { predictTyped } from "../../codec/cli/typed/run-text.ts";
 import type { TypedLine } from "../../codec/cli/typed/type-lines.ts";
 import { type TypedText, everyLine } from "../../codec/cli/typed/typed-text.ts";
@@ -22,19 +23,24 @@ import { withoutPauses } from "../../model/steps.ts";
 import { ruleProblem } from "../compile/rule-problem.ts";
 import type { FilledLine, FilledText } from "./line-template.ts";
 
-export function spelledLines(
-  dialect: Dialect,
-  state: CliState,
-  { layout, lines }: FilledText,
-): Result<readonly FilledLine[]> {
+function sourcesOf({ lines }: FilledText): (line: Pick<Line, "number">) => FilledLine {
   const byNumber = new Map(everyLine(lines).map((line) => [line.number, line]));
-  const sourceOf = ({ number }: Pick<Line, "number">): FilledLine => {
+  return ({ number }) => {
     const source = byNumber.get(number);
     if (source === undefined) throw new RangeError("a line keeps the number of its source");
     return source;
   };
-  const text: TypedText = { ...layout, lines: lines.map(plainLine) };
-  const spelled = respellLines(dialect, state, { text, wordsOf: (line) => sourceOf(line).words, isTolerant: false });
+}
+
+export function typeRound(dialect: Dialect, state: CliState, round: FilledText): Respelled {
+  const sourceOf = sourcesOf(round);
+  const text: TypedText = { ...round.layout, lines: round.lines.map(plainLine) };
+  return respellLines(dialect, state, { text, wordsOf: (line) => sourceOf(line).words, isTolerant: false });
+}
+
+/** `spelled` is the result of `typeRound`. */
+export function spelledLines(dialect: Dialect, round: FilledText, spelled: Respelled): Result<readonly FilledLine[]> {
+  const sourceOf = sourcesOf(round);
   const misses = withoutPauses(missedLines(dialect, spelled, {}));
   const problems = [
     ...spelled.typed.flatMap((each) => lineProblem(dialect, each) ?? []),
@@ -80,8 +86,12 @@ function repetitionProblem(dialect: Dialect, typed: TypedLine): LineProblem | un
   const { line, before, prediction } = typed;
   if (prediction.kind === "refused" || !isRespelled(typed)) return undefined;
   const remedy = `write ${statedText(prediction) || "the whole line, as the device shows it"}`;
-  if (prediction.stated.some((each) => isNumberedByDevice(each, line)))
-    return problemAt(typed, "its position would depend on the other entries", remedy);
+  const numbered = prediction.stated.find((each) => isNumberedByDevice(each, line));
+  if (numbered !== undefined) {
+    const isClaimable = numbered.above.length > 0 && sequencedEntry(chainOf(numbered)) !== undefined;
+    const whole = isClaimable ? ", or state the whole list in a rule with exclusive: true" : "";
+    return problemAt(typed, "its position would depend on the other entries", remedy + whole);
+  }
   const again = predictTyped(dialect, withMode(prediction.state, before.modeChain), line, { onlySpells: true });
   if (statedText(again) === statedText(prediction)) return undefined;
   return problemAt(typed, "its result would change each time the service is put", remedy);

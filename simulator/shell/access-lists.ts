@@ -24,10 +24,28 @@ const PORT_NAMES: Readonly<Record<string, string>> = {
   "eos udp": `${UDP},1812 radius,1813 radius-acct`,
 };
 const PROTOCOLS = "1 icmp,2 igmp,6 tcp,17 udp,47 gre,89 ospf,103 pim";
+const IPV6_PROTOCOLS: Readonly<Record<Platform, string>> = {
+  ios: "6 tcp,17 udp,58 icmp",
+  eos: `${PROTOCOLS},58 icmpv6`,
+};
+/** By `TYPE` or `TYPE/CODE`. The common names only, from the Security Command Reference and the EOS User Manual. */
+const ICMP =
+  "0 echo-reply,3 unreachable,3/0 net-unreachable,3/1 host-unreachable,3/3 port-unreachable,3/4 packet-too-big,3/13 administratively-prohibited,4 source-quench,5 redirect,8 echo,11 time-exceeded,11/0 ttl-exceeded,12 parameter-problem";
+const ICMPV6 =
+  "1 unreachable,1/4 port-unreachable,2 packet-too-big,3 time-exceeded,4 parameter-problem,128 echo-request,129 echo-reply,133 router-solicitation,134 router-advertisement";
+const ICMPV6_NAMES: Readonly<Record<Platform, string>> = {
+  ios: `${ICMPV6},135 nd-ns,136 nd-na`,
+  eos: `${ICMPV6},135 neighbor-solicitation,136 neighbor-advertisement`,
+};
+const DSCP = "8 cs1,10 af11,16 cs2,18 af21,24 cs3,26 af31,32 cs4,34 af41,40 cs5,46 ef,48 cs6,56 cs7";
 const ADDRESS = String.raw`(any|host \S+|object-group \S+|\S+/\d+|[\d.]{7,} [\d.]{7,})`;
 const PORTS = String.raw`(?: ((?:eq|neq|lt|gt|range)(?: (?!any|host |object-group|log|established)[\w-]+(?= |$))+))?`;
 export const EXTENDED_RULE = new RegExp(
   String.raw`^(?:permit|deny) ((?:object-group )?\S+) ${ADDRESS}${PORTS} ${ADDRESS}${PORTS}(.*)`,
+  "u",
+);
+const ICMP_NUMBERS = new RegExp(
+  String.raw`^(\w+ icmp(?:v6)? (?:${ADDRESS.slice(1)} (?:${ADDRESS.slice(1)}) (\d+(?: \d+)?)\b`,
   "u",
 );
 export const STANDARD_RULE = /^(?:permit|deny) (any|host \S+|\S+\/\d+|[\d.]{7,}(?: [\d.]{7,})?)(?: log)?$/u;
@@ -97,12 +115,20 @@ export function spelledRule(acl: Block, typed: string, platform: Platform): stri
   if (isRemark(typed)) return typed;
   const rule = typed
     .replace(/ +/gu, " ")
-    .replace(/(?<=^\w+ )\d+(?= )/u, (number) => nameIn(PROTOCOLS, number))
+    .replace(/(?<=^\w+ )\d+(?= )/u, (number) =>
+      nameIn(acl.text.startsWith("ipv6") ? IPV6_PROTOCOLS[platform] : PROTOCOLS, number),
+    )
     .replace(/host \S+|([\d.]{7,}) ([\d.]{7,})/gu, (all, address?: string, wildcard?: string) =>
       address === undefined ? all : spelledAddress(address, bitsOf(wildcard ?? ""), platform),
     )
     .replace(/([\d.]{7,})\/32/gu, "host $1")
-    .replaceAll(" 0.0.0.0/0", " any");
+    .replaceAll(" 0.0.0.0/0", " any")
+    .replace(ICMP_NUMBERS, (all, start: string, numbers: string) => {
+      const name = nameIn(acl.text.startsWith("ipv6") ? ICMPV6_NAMES[platform] : ICMP, numbers.replace(" ", "/"));
+      return /^\d/u.test(name) ? all : `${start} ${name}`;
+    })
+    .replace(/(?<= dscp )\d+/u, (number) => nameIn(DSCP, number))
+    .replace(/( log)((?: established| dscp \S+)+)/u, "$2$1");
   if (platform === "ios" && acl.text.includes(" standard ")) return rule.replace("host ", "");
   if (platform === "ios" && acl.text.startsWith("ipv6"))
     return namedPorts(rule, platform).replace(/\S*:\S*/gu, (address) => address.toUpperCase());

@@ -8,10 +8,13 @@
  */
 import { Refused } from "../predict/refusal.ts";
 import { type Entries, type ListEntry, type Numbering, STEP, isRemark, placeOf, printEntries } from "./entries.ts";
+import { type NumberedRule, withKeptNumbers } from "./keep-numbers.ts";
+
+type DraftEntry = ListEntry & NumberedRule;
 
 export class ListDraft {
   readonly numbering: Numbering;
-  #entries: ListEntry[] = [];
+  #entries: DraftEntry[] = [];
   #loose: readonly string[];
   readonly #byRule = new Map<string, ListEntry>();
   /** By number. An entry that is removed and written again keeps its remarks. */
@@ -28,14 +31,15 @@ export class ListDraft {
     for (const entry of entries) this.#put(entry);
   }
 
-  /** The printed lines after the last command. */
-  finish(): readonly string[] {
+  /** The printed lines after the last command. `old` has the entries of the list before the text. */
+  finish(old: readonly ListEntry[]): readonly string[] {
+    const { numbering } = this;
     this.#attachLoose();
-    const lines = printEntries(this.numbering, this.#entries);
     const remarks = this.#remarks.filter((each) => !this.#loose.includes(each));
-    if (this.numbering.attachesRemarks === true) return [...lines, ...this.#loose, ...remarks];
-    for (const rule of this.#missingAbove(Infinity, remarks)) this.#append(rule, []);
-    return [...printEntries(this.numbering, this.#entries), ...this.#loose];
+    const attaches = numbering.attachesRemarks === true;
+    if (!attaches) for (const rule of this.#missingAbove(Infinity, remarks)) this.#append(rule, []);
+    const entries = numbering.shows === "none" ? this.#entries : withKeptNumbers(old, this.#entries);
+    return [...printEntries(numbering, entries), ...this.#loose, ...(attaches ? remarks : [])];
   }
 
   at(seq: number): ListEntry | undefined {
@@ -86,7 +90,7 @@ export class ListDraft {
     this.#appended = [];
     this.#lastNamed = 0;
     this.#removed.clear();
-    for (const [at, entry] of entries.entries()) this.#put({ ...entry, seq: first + at * step });
+    for (const [at, entry] of entries.entries()) this.#put({ ...entry, seq: first + at * step, isChosen: false });
   }
 
   #restate(entry: ListEntry): void {
@@ -107,7 +111,7 @@ export class ListDraft {
     const remarks = attaches && typed.some((each) => !entry.remarks.includes(each)) ? typed : entry.remarks;
     this.#put({ ...entry, remarks });
     const ownRows = attaches ? 0 : typed.length - missing.length;
-    const rows = missing.map((rule) => ({ seq: 0, rule, remarks: [] }));
+    const rows = missing.map((rule) => ({ seq: 0, rule, remarks: [], isChosen: true }));
     this.#spread([...moved, ...rows], placeOf(this.#entries, entry.seq) - ownRows);
   }
 
@@ -147,12 +151,12 @@ export class ListDraft {
   }
 
   #append(rule: string, remarks: readonly string[]): void {
-    const entry = { seq: (this.#entries.at(-1)?.seq ?? 0) + STEP, rule, remarks };
+    const entry = { seq: (this.#entries.at(-1)?.seq ?? 0) + STEP, rule, remarks, isChosen: true };
     this.#put(entry);
     this.#appended.push(entry);
   }
 
-  #put(entry: ListEntry): void {
+  #put(entry: DraftEntry): void {
     const old = this.at(entry.seq);
     if (old !== undefined) this.#drop(old);
     this.#entries.splice(placeOf(this.#entries, entry.seq), 0, entry);

@@ -20,7 +20,7 @@ export function byListName<T>(lines: Iterable<T>, textOf: (line: T) => string): 
 export class NamedDraft {
   readonly #lines: string[];
   /** The entries appended since the text last named a present one. */
-  #appended: string[] = [];
+  #appended = new Set<string>();
 
   constructor(lines: readonly string[]) {
     this.#lines = [...lines];
@@ -29,10 +29,10 @@ export class NamedDraft {
   add(line: string): void {
     const at = this.#lines.indexOf(line);
     if (at >= 0) {
-      const above = this.#appended.filter((each) => listName(each) === listName(line));
-      this.#appended = this.#appended.filter((each) => !above.includes(each));
+      const above = [...this.#appended].filter((each) => listName(each) === listName(line));
+      for (const each of above) this.#appended.delete(each);
       this.#lines.splice(at, 0, ...above);
-    } else if (!this.#appended.includes(line)) this.#appended.push(line);
+    } else this.#appended.add(line);
   }
 
   /** `text` is an entry, or the name of a list. False if no line is meant. */
@@ -40,7 +40,7 @@ export class NamedDraft {
     const isKept = (line: string): boolean => line !== text && listName(line) !== text;
     const isFound = ![...this.#lines, ...this.#appended].every(isKept);
     this.#lines.splice(0, Infinity, ...this.#lines.filter(isKept));
-    this.#appended = this.#appended.filter(isKept);
+    this.#appended = new Set(this.#appended.values().filter(isKept));
     return isFound;
   }
 

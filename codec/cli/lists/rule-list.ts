@@ -8,10 +8,12 @@ import { activeRules, decidingRule, lineScope } from "../predict/conditions.ts";
 import { exists } from "../predict/select.ts";
 import { type CliState, extended, lastOf, nodeAt, pathOf, topOf } from "../predict/state.ts";
 import type { Chain } from "../predict/store.ts";
-import { type Statement, ownText, statementsIn } from "../statements.ts";
+import { singleSpaced } from "../single-spaced.ts";
+import { type Statement, ownText, statementsIn, wholeText } from "../statements.ts";
 import { wordsOf } from "../words.ts";
 import { NUMBERINGS, type Numbering, splitEntry } from "./entries.ts";
 import { holdsNamedLists, listName } from "./named-lists.ts";
+import { ruleKey } from "./rule-key.ts";
 
 export function isRuleList({ pattern }: { readonly pattern: Pattern }): boolean {
   return hasAnyRule(pattern, "entries");
@@ -66,6 +68,25 @@ export function speller(state: CliState, list: Chain, numbering: Numbering): (ru
     if (grammar === undefined || rule.startsWith("remark ")) return rule;
     const stored = matchGrammar(grammar, wordsOf(rule), { isTyped: true })?.stored.join(" ");
     return numbering.padsAction === true ? stored?.replace(/^deny /u, "deny   ") : stored;
+  };
+}
+
+/** As `speller`, but the device's own spelling of an entry that the list has wins over the profile's. */
+export function deviceSpeller(
+  state: CliState,
+  list: Chain,
+  numbering: Numbering,
+): (rule: string) => string | undefined {
+  const canonical = speller(state, list, numbering);
+  const header = wholeText(list);
+  const shown = new Set(entryTexts(state, list).flatMap((text) => splitEntry(text)?.rule ?? []));
+  const keyOf = (rule: string, spelled: string | undefined): string => ruleKey(spelled ?? singleSpaced(rule), header);
+  let byKey: ReadonlyMap<string, string> | undefined;
+  return (rule) => {
+    if (shown.has(rule)) return rule;
+    byKey ??= new Map(shown.values().map((each) => [keyOf(each, canonical(each)), each]));
+    const spelled = canonical(rule);
+    return byKey.get(keyOf(rule, spelled)) ?? spelled;
   };
 }
 

@@ -5,16 +5,16 @@ import type { Prediction } from "../predict/predict.ts";
 import { Refused } from "../predict/refusal.ts";
 import { type CliState, chainOf, configLine, lastOf } from "../predict/state.ts";
 import { type Chain, isGroup } from "../predict/store.ts";
-import { singleSpaced } from "../single-spaced.ts";
 import type { Line } from "../split-lines.ts";
 import { wholeText } from "../statements.ts";
 import type { TypedLine, Typing } from "../typed/type-lines.ts";
-import { type Numbering, isRemark, readEntries, splitEntry } from "./entries.ts";
+import { type ListEntry, type Numbering, isRemark, readEntries, splitEntry } from "./entries.ts";
 import { type EntryCommand, type ListCommand, listCommand, printedList } from "./list-commands.ts";
 import { ListDraft } from "./list-draft.ts";
 import { ListNodes } from "./list-nodes.ts";
 import { NamedDraft, holdsNamedLists } from "./named-lists.ts";
-import { editorOf, entryTexts, isRuleList, numberingOf, speller } from "./rule-list.ts";
+import { deviceSpeller, editorOf, entryTexts, isRuleList, numberingOf } from "./rule-list.ts";
+import { TypedSequences } from "./typed-sequences.ts";
 
 /** A list without printed numbers, whose entries a text has addressed as 10, 20 and so on. */
 export interface CountedList {
@@ -27,6 +27,8 @@ interface OpenList {
   /** The first line that edits it. */
   readonly line: Line;
   readonly draft: ListDraft | NamedDraft;
+  /** Its entries before the text. */
+  readonly old: readonly ListEntry[];
   readonly spell: (rule: string) => string | undefined;
   readonly typedRules: Set<string>;
   /** The remarks typed since the last other command, with their numbers. Undefined if one entry may have equal ones. */
@@ -44,14 +46,22 @@ export class TypedLists {
   readonly counted = new Map<string, CountedList>();
   readonly #device: CliState;
   readonly #printed = new Map<string, Chain>();
+  readonly #isNumbered = new Map<string, boolean>();
   readonly #open = new Map<string, OpenList>();
+  readonly #sequences: TypedSequences;
 
-  constructor(device: CliState) {
+  constructor(device: CliState, text: readonly Line[]) {
     this.#device = device;
+    this.#sequences = new TypedSequences(device, text);
   }
 
   /** Undefined unless the line edits a list. */
   run(line: Line, state: CliState): Prediction | undefined {
+    const waiting = this.#sequences.run(line, state);
+    if (waiting !== undefined) {
+      this.lines.add(line);
+      return waiting;
+    }
     const command = line.children.length === 0 ? listCommand(state, line.text) : undefined;
     if (command === undefined) return undefined;
     this.lines.add(line);
@@ -70,6 +80,19 @@ export class TypedLists {
     return forceNodes(state, []);
   }
 
+  /** The same in a text that looks like a device's output, where only a list that lacks its numbers was typed by somebody. */
+  runInPrinted(line: Line, state: CliState): Prediction | undefined {
+    const list = state.modeChain;
+    if (list.length === 0 || !isRuleList(lastOf(list))) return undefined;
+    const header = wholeText(list);
+    const isNumbered = (): boolean =>
+      entryTexts(this.#device, list).length > 0 && numberingOf(this.#device, list, []).shows === "all";
+    const isTyped =
+      this.#open.has(header) ||
+      (!/^(?:\d|sequence )/u.test(line.text) && getOrCreate(this.#isNumbered, header, isNumbered));
+    return isTyped ? this.run(line, state) : undefined;
+  }
+
   /** Discards the edits of the lists that another command has removed. */
   follow(prediction: Prediction): void {
     if (prediction.kind === "refused") return;
@@ -86,7 +109,7 @@ export class TypedLists {
       state = prediction.state;
     }
     const typed = typing.typed.flatMap((each) => [each, byLine.get(each.line) ?? []].flat());
-    return { state, typed };
+    return this.#sequences.finish({ state, typed });
   }
 
   #printedList(list: Chain): Chain {
@@ -95,11 +118,6 @@ export class TypedLists {
 
   #opened(state: CliState, { list }: ListCommand, line: Line): OpenList {
     const numbering = numberingOf(this.#device, list, [line.text.replace("remark", "permit")]);
-    const canonical = speller(this.#device, list, numbering);
-    // The device's own spelling of a rule wins over the profile's.
-    const shown = entryTexts(this.#device, list).flatMap((text) => splitEntry(text)?.rule ?? []);
-    const keyOf = (rule: string): string => canonical(rule) ?? singleSpaced(rule);
-    const known = new Map(shown.map((rule) => [keyOf(rule), rule]));
     const present = entryTexts(state, list);
     const content = readEntries(numbering, present);
     const rules = numbering.shows === "none" ? content.entries.map(({ rule }) => rule) : [];
@@ -107,7 +125,8 @@ export class TypedLists {
       list,
       line,
       draft: holdsNamedLists(lastOf(list)) ? new NamedDraft(present) : new ListDraft(numbering, content),
-      spell: (rule) => (known.size > 0 ? known.get(keyOf(rule)) : undefined) ?? canonical(rule),
+      old: readEntries(numbering, entryTexts(this.#device, list)).entries,
+      spell: deviceSpeller(this.#device, list, numbering),
       typedRules: new Set(),
       remarks: takesEqualRemarks(this.#device, list, numbering) ? undefined : new Set(),
       counted: rules.length === 0 ? undefined : { header: wholeText(list), rules },
@@ -166,14 +185,17 @@ function refuseRepeatedRemark({ remarks }: OpenList, command: ListCommand): void
 }
 
 /** Lines without a number are all stated, because only that states their order. */
-function written(before: CliState, { list, draft, typedRules }: OpenList): Exclude<Prediction, { kind: "refused" }> {
+function written(
+  before: CliState,
+  { list, draft, old, typedRules }: OpenList,
+): Exclude<Prediction, { kind: "refused" }> {
   const nodes = new ListNodes(before, list);
   const editor = editorOf(before, list);
   const removals: readonly NodeCommand[] = [
     ...entryTexts(before, list).map((text) => nodes.remove(text)),
     ...(editor === undefined ? [] : [{ action: "remove", chain: editor } as const]),
   ];
-  const settings = draft.finish().map((text) => nodes.set(text));
+  const settings = draft.finish(old).map((text) => nodes.set(text));
   const isStated = ({ chain }: NodeCommand): boolean =>
     lastOf(chain).pattern.isOrdered ||
     !hasLine(before, chain) ||

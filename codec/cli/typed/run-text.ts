@@ -93,9 +93,11 @@ export function* runText(dialect: Dialect, text: TypedText, target: TextTarget):
     replaced: replaced && earlier,
     isPrinted: text.looksPrinted,
   };
-  const lists = new TypedLists(stateOf(replaced ?? start));
+  const lists = new TypedLists(stateOf(replaced ?? start), text.lines);
   const run: LineRunner = (line, before) => {
-    const prediction = (text.looksPrinted ? undefined : lists.run(line, before)) ?? runLine(context, line, before);
+    const prediction =
+      (text.looksPrinted ? lists.runInPrinted(line, before) : lists.run(line, before)) ??
+      runLine(context, line, before);
     lists.follow(prediction);
     const isSkipped = keepsFixedLines && prediction.kind !== "refused" && prediction.stated.some(isFixedLine);
     return isSkipped ? { ...prediction, state: before } : prediction;

@@ -1,7 +1,7 @@
 /** Reads the parts of an access list's entry from its words. A function takes the words that it understands from the front. */
+import { ICMPV6_NAMES, ICMP_NAMES, PORT_NAMES, PROTOCOL_NAMES } from "../../../codec/cli/lists/acl-names.ts";
 import { type Bits, type IpVersion, type Range, bitsOfAddress, bitsOfPrefix } from "../fields.ts";
 import { PROTOCOLS, type Service, only } from "../packets/packet-rules.ts";
-import { ICMPV6_NAMES, ICMP_NAMES, PORT_NAMES, PROTOCOL_NAMES } from "./acl-names.ts";
 
 const MAX_PORT = 65_535;
 const MAX_BYTE = 255;

@@ -17,6 +17,7 @@ const ONE_SERVER_A_LINE: Behaviour = {
 };
 
 export const SYSTEM: readonly Behaviour[] = [
+  { on: "ios-xe-17", when: /(?<=^(?:no )?)snmp-server(?= ifindex persist$)/u, respell: "snmp ifmib" },
   {
     on: "ios",
     when: /^(?:no|vtp|cdp) | auto$/u,

@@ -122,7 +122,7 @@ describe("a replacement", () => {
   test("of one subtree starts that subtree empty", () => {
     expect(router().load("ip prefix-list OWN deny any", ["/ip-prefix-list[name=OWN]"])).toEqual([
       "- ip prefix-list OWN seq 5 permit 203.0.113.0/24",
-      "+ ip prefix-list OWN seq 5 deny any",
+      "+ ip prefix-list OWN seq 10 deny any",
     ]);
   });
 

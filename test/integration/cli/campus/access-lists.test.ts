@@ -147,9 +147,48 @@ test.for(["", `;${COMMUNITY} C permit 1`])(
   },
 );
 
+test.for(["C D", "C exact-match"])("a peer reads a copy of the map with `match community %s` too", async (lists) => {
+  const plan = await ticket("ios-15", matching(lists), `no ${COMMUNITY} C permit 1`);
+  expect(configured(plan)).toContain(
+    `match community ${lists.replace("C", "C-tenure-tmp")}; neighbor 192.0.2.1 route-map M-tenure-tmp out;no ${COMMUNITY} C;${COMMUNITY} C permit 2; neighbor 192.0.2.1 route-map M out;`,
+  );
+  expect([...plan.gaps, ...plan.undoGaps]).toEqual([]);
+});
+
+test.for(["C D", "C exact-match"])(
+  "an undo completes a list before a peer leaves the copy of its map (%s)",
+  (lists) => {
+    const copy = matching(lists).replaceAll(/ (C|M)\b/gu, " $1-tenure-tmp");
+    const plan = ios.plan(rows(`${copy};route-map M permit 10; match community ${lists}`), rows(matching(lists))).value;
+    expect(configured(plan)).toContain("C permit 2; neighbor 192.0.2.1 route-map M out;");
+    expect(plan.gaps).toEqual([]);
+  },
+);
+
+test.for(["L", "L OTHER"])("a prefix list behind `match %s` gets another rule under the same number", async (lists) => {
+  const config = `ip prefix-list L seq 5 permit 10.0.0.0/25;ip prefix-list OTHER seq 5 permit 10.9.0.0/16;route-map M permit 10; match ip address prefix-list ${lists};${PEER} route-map M in`;
+  const plan = await ticket("ios-xe-17", config, "no ip prefix-list L;ip prefix-list L seq 5 permit 10.0.0.0/24");
+  expect([...plan.gaps, ...plan.undoGaps]).toEqual([]);
+});
+
+test.for([...IOS, ...EOS])("%s prints ICMP types and options as they are planned", async (release) => {
+  const entries = [
+    "icmp any any 8",
+    "icmp any any 3 4",
+    "icmp any any 3 99",
+    "tcp any any log established",
+    "ip any any dscp 46",
+  ];
+  const text = `${EDGE}${entries.map((each) => `; permit ${each}`).join("")};ipv6 access-list V6; permit 58 any any 128`;
+  expect(sent(await ticket(release, "", text))).toMatch(/echo;.*packet-too-big;.*3 99;.*established log;.*dscp ef;/u);
+});
+
+test("IOS-XE prints the older command for persistent interface indexes in its newer form", async () => {
+  const { changes } = await ticket("ios-xe-17", "", "snmp-server ifindex persist");
+  expect(changes).toEqual(["+ snmp ifmib ifindex persist"]);
+});
+
 test.for([
-  [matching("C D"), `no ${COMMUNITY} C permit 1`],
-  [matching("C exact-match"), `no ${COMMUNITY} C permit 1`],
   [
     `access-list 5 permit 10.0.0.1;route-map M deny 10; match ip address 5;route-map M permit 20;${PEER} route-map M out`,
     "access-list 5 remark bogon;access-list 5 permit 10.0.0.1",
