@@ -101,7 +101,7 @@ export function inheritedFrom(root: ConfigNode, node: ConfigNode, paths: readonl
     .entries("configuration/groups")
     .find(
       (each) =>
-        counterparts(each, node).some((other) => paths.some((path) => has(other, path))) &&
+        counterparts(each, node).some((other) => paths.some((path) => hasStatement(other, path))) &&
         isApplied(root, node, each.key),
     );
   return group && fromTemplate(`group ${group.key} (apply-groups)`);
@@ -115,7 +115,7 @@ export function inGroups(root: ConfigNode, node: ConfigNode): ConfigNode[] {
   });
 }
 
-function has(node: ConfigNode, path: string): boolean {
+export function hasStatement(node: ConfigNode, path: string): boolean {
   return node.exists(path) || node.entries(path).length > 0;
 }
 
@@ -145,7 +145,7 @@ function isApplied(root: ConfigNode, node: ConfigNode, group: string): boolean {
 
 /** Names an interface range that contains the port and has one of `paths`. */
 export function rangeOf(root: ConfigNode, port: string, paths: readonly string[]): string | undefined {
-  return rangeWith(root, port, (range) => paths.some((path) => has(range, path)));
+  return rangeWith(root, port, (range) => paths.some((path) => hasStatement(range, path)));
 }
 
 /** The same for paths below one of the port's units. */
@@ -156,14 +156,14 @@ export function rangeOfUnit(
   paths: readonly string[],
 ): string | undefined {
   const anyPath = [...paths, "apply-groups"];
-  return rangeWith(root, port.key, (range) => anyPath.some((path) => has(range.at("unit", unit.key), path)));
+  return rangeWith(root, port.key, (range) => anyPath.some((path) => hasStatement(range.at("unit", unit.key), path)));
 }
 
 /** A range that applies groups may have any statement. */
-function rangeWith(root: ConfigNode, port: string, hasStatement: (range: ConfigNode) => boolean): string | undefined {
+function rangeWith(root: ConfigNode, port: string, isWanted: (range: ConfigNode) => boolean): string | undefined {
   const range = interfaceTemplates(root, "interface-range").find(
     (each) =>
-      (hasStatement(each) || has(each, "apply-groups")) &&
+      (isWanted(each) || hasStatement(each, "apply-groups")) &&
       (keysOf(each, "member").some((pattern) => matchesPattern(pattern, port)) ||
         each.entries("member-range").some((span) => isBetween(span.key, port, span.value("end-range") ?? span.key))),
   );

@@ -17,15 +17,17 @@ import {
   warnOfDynamicAddresses,
   warnOfVirtualAddresses,
 } from "../../../mapping/interface-addresses.ts";
-import { fromTemplate, unreadFields, unreadIfAbsent } from "../../../mapping/unread-fields.ts";
+import { fromTemplate, unreadFields, unreadIfAbsent, withUnread } from "../../../mapping/unread-fields.ts";
 import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { frameSize } from "../../../mapping/port-frame.ts";
 import { IP_MTUS, inheritedPortMtu } from "../inherited-fields.ts";
 import {
+  TAGS,
   inheritedMode,
   inheritedPortFields,
   inheritedUnitMtu,
   unitSource,
+  unseenGroup,
   warnOfInheritedFields,
   withInherited,
 } from "../inherited-port-fields.ts";
@@ -34,6 +36,7 @@ import { INSTANCE, INTERFACE, VLAN, isVrf, routingInstance } from "../network.ts
 import {
   type Read,
   described,
+  hasStatement,
   inGroups,
   inheritedFrom,
   keysOf,
@@ -212,7 +215,7 @@ function addressesOf(unit: ConfigNode, version: IpVersion): string[] {
 /** Statements that give a unit addresses or VLANs in ways for which the kind has no field. */
 function unreadIn(unit: ConfigNode, listingVlan?: string): Pick<Found, "unreadFields"> {
   const first = (...paths: readonly string[]): string | undefined => {
-    const path = paths.find((each) => unit.exists(each) || unit.entries(each).length > 0);
+    const path = paths.find((each) => hasStatement(unit, each));
     return path && `it has ${path.replaceAll("/", " ")}`;
   };
   return unreadFields({
@@ -269,7 +272,8 @@ function readPort(
     redundant: () => (isInImplicitVlan(root, port) ? ["switchport.vlan"] : []),
   };
   const instanceSource = vrf === undefined && inherited.has(`${port.key}.0`) ? INHERITS_INSTANCE : undefined;
-  return unreadIfAbsent(withInherited(object, { ...sources, vrf: instanceSource }), {
+  const inheriting = withInherited(object, { ...sources, vrf: instanceSource });
+  return unreadIfAbsent(withUnread(inheriting, { mtu: frame !== undefined && unseenGroup(root, port, unit) }), {
     description:
       inheritedFrom(root, port, ["description"]) ??
       rangeOf(root, port.key, ["description"]) ??
@@ -411,11 +415,12 @@ function checkOtherGateway(root: ConfigNode, gateway: string | undefined, name: 
   }
 }
 
-/** A tagged port takes no untagged unit. */
+/** A tagged port takes no untagged unit. A native setting may have given unit 0 a tag already. */
 function setTagging(root: ConfigNode, port: ConfigNode): void {
   if (port.exists("flexible-vlan-tagging")) return;
   const untagged = port.at("unit", 0);
-  if (!port.exists("vlan-tagging") && untagged.exists() && !removeFactoryUnit(root, port, untagged, "name")) {
+  const isTagged = port.exists("vlan-tagging") || TAGS.some((path) => hasStatement(untagged, path));
+  if (!isTagged && untagged.exists() && !removeFactoryUnit(root, port, untagged, "name")) {
     const settings = untagged.exists(SWITCHING) ? "switchport settings" : "an untagged unit 0";
     port.refuse("InvalidArgument", "name", `${port.key} has ${settings}; delete that first`);
   }
