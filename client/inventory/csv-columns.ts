@@ -3,7 +3,8 @@ import { SETTINGS, type Setting, USUAL_LABELS } from "./host.ts";
 import { isSecretName } from "../../model/inventory/secret-patterns.ts";
 
 export type Column =
-  | { readonly kind: "field"; readonly name: Setting | "name" }
+  /** With `isAddress`, the name is also the address of a row that has no other. */
+  | { readonly kind: "field"; readonly name: Setting | "name"; readonly isAddress?: boolean }
   | { readonly kind: "label" | "var" | "secret" | "unknown" | "ignore"; readonly name: string };
 
 export const COLUMN_FORMS = `name, ${SETTINGS.join(", ")}, label.KEY, var.NAME or ignore`;
@@ -41,15 +42,18 @@ export function headerKey(header: string): string {
 export function columnsOf(given: readonly string[], mapped: ReadonlyMap<string, string>): readonly Column[] {
   const headers = given.map((header) => mapped.get(headerKey(header)) ?? header);
   const keys = headers.map(headerKey);
-  const nameAt = [NAME, /^hostname$/u, HOST]
-    .map((pattern) => keys.findIndex((key) => pattern.test(key)))
-    .find((at) => at >= 0);
+  const addresses = given.map((header, at) => (ADDRESS.test(keys[at] ?? "") ? headerKey(header) : ""));
+  const nameAt = nameIndex(keys) ?? nameIndex(addresses);
   const hasAddress = keys.some((key) => ADDRESS.test(key));
   return headers.map((header, at): Column => {
-    if (at === nameAt) return { kind: "field", name: "name" };
+    if (at === nameAt) return { kind: "field", name: "name", isAddress: addresses[at] !== "" };
     const isAddress = HOST.test(headerKey(header)) && !hasAddress;
     return isAddress ? { kind: "field", name: "address" } : columnOf(header);
   });
+}
+
+function nameIndex(keys: readonly string[]): number | undefined {
+  return [NAME, /^hostname$/u, HOST].map((pattern) => keys.findIndex((key) => pattern.test(key))).find((at) => at >= 0);
 }
 
 export function columnOf(header: string): Column {

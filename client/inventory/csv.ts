@@ -48,13 +48,13 @@ export function csvHosts(file: TextFile, mapped: ReadonlyMap<string, string>, fi
   const rows = all.filter(
     ({ cells }) => cells.some((cell) => cell !== "") && cells.join() !== repeated && !isComment(cells),
   );
-  const warned = numberWarning(rows, columns);
+  const warnings = [numberWarning(rows, columns), snmpWarning(rows, columns)];
   const hasSecrets = columns.some(({ kind, name }) => kind !== "field" && isSecretName(name));
   return {
     hosts: rows.map((row) => ({
       ...hostOfRow(row, columns.slice(0, row.cells.length), filter),
       problem: rowProblem(row.cells, columns, hasSecrets),
-      warning: row === warned?.row ? warned.text : undefined,
+      warning: warnings.flatMap((each) => (each?.row === row ? each.text : [])).join(". ") || undefined,
     })),
     notes: byMeaning(columns)
       .filter((same) => same.length > 1)
@@ -71,10 +71,24 @@ function withoutEmptyEnd(text: string): string {
 }
 
 /** One for the file, at the first row that needs it. */
-function numberWarning(
-  rows: readonly Row[],
-  columns: readonly HeadedColumn[],
-): { readonly row: Row; readonly text: string } | undefined {
+interface Warning {
+  readonly row: Row;
+  readonly text: string;
+}
+
+/** A monitoring system exports the port at which it polls. */
+function snmpWarning(rows: readonly Row[], columns: readonly HeadedColumn[]): Warning | undefined {
+  const port = columns.find(({ kind, name }) => kind === "field" && name === "port");
+  if (port === undefined) return undefined;
+  const transport = columns.find(({ header }) => headerKey(header) === "transport")?.at ?? -1;
+  const isUsual = ({ cells }: Row): boolean => cells[port.at] === "161";
+  const row = rows.find((each) => isUsual(each) || /^udp/iu.test(each.cells[transport] ?? ""));
+  if (row === undefined) return undefined;
+  const problem = isUsual(row) ? "161 is the port of SNMP" : "a UDP port is probably that of SNMP";
+  return { row, text: `${problem}; to use the default port, add --column ${headerKey(port.header)}=ignore` };
+}
+
+function numberWarning(rows: readonly Row[], columns: readonly HeadedColumn[]): Warning | undefined {
   const isFormatted = ({ cells }: Row, { kind, at }: HeadedColumn): boolean =>
     kind === "var" && FORMATTED_NUMBER.test(cells[at] ?? "");
   const formatted = (row: Row): readonly HeadedColumn[] =>
@@ -210,7 +224,9 @@ function hostOfRow({ source, cells }: Row, columns: readonly HeadedColumn[], fil
     Object.fromEntries(
       filled.filter((each) => each.kind === kind).map(({ name, at }) => [name, read(cells[at] ?? "")]),
     );
-  const { name = "", ...settings } = valuesOf("field", String);
+  const { name = "", ...given } = valuesOf("field", String);
+  const isAddress = filled.some((each) => each.kind === "field" && each.isAddress === true);
+  const settings = isAddress ? { address: name, ...given } : given;
   const all = { ...valuesOf("label", String), ...valuesOf("var", String), ...valuesOf("secret", String) };
   const labelColumns = new Map(filled.filter(({ kind }) => kind === "label").map((each) => [each.name, each]));
   const labels = Object.entries(filter.clean(valuesOf("label", String), all)).filter(([key, value]) => {

@@ -26,7 +26,9 @@ export function deviceOf(host: Host, defaults: Omit<InventoryDevice, "name">): I
     return {
       problem: "credentials must be a reference, not a password: env:PREFIX, file:PATH, command:PATH or agent:",
     };
-  const address = addressOf(settings);
+  // Without a port, the server decides: the name is the address only of a new device.
+  const own = settings.address ?? (settings.port !== undefined && isIP(name) !== 0 ? name : undefined);
+  const address = addressOf({ ...settings, address: own });
   if (typeof address === "object") return address;
   const cliAddress = host.cli && addressOf({ ...settings, port: settings.port ?? host.cli.port });
   if (typeof cliAddress === "object") return cliAddress;

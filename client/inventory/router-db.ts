@@ -55,7 +55,7 @@ export function routerDbHosts(
     return row;
   });
   const hasStates = rows.filter(({ rest: [state = ""] }) => STATE.test(state)).length * 2 > rows.length;
-  return rows.flatMap((row) => {
+  const hosts = rows.flatMap((row) => {
     if (row.fields.length < 2) return malformedRow(row);
     const state = row.rest[0]?.toLowerCase();
     // RANCID collects a device only in the state `up`.
@@ -68,6 +68,25 @@ export function routerDbHosts(
     if (hasUnused && state !== "up") filter.skip("secret", "the fields after the model");
     return hostOf(row, columns, filter);
   });
+  const warning = portWarning(rows, columns);
+  if (warning === undefined) return hosts;
+  return hosts.map((host, at) =>
+    at > 0 ? host : { ...host, warning: [host.warning ?? [], warning].flat().join(". ") },
+  );
+}
+
+/** One for the file, if a field after the model is a possible port in every row that has it. It may also be a password. */
+function portWarning(rows: readonly Row[], columns: ReadonlyMap<number, Column>): string | undefined {
+  if (rows.some(({ port }) => port !== undefined) || [...columns.values()].some(({ name }) => name === "port"))
+    return undefined;
+  const isPort = new Map<number, boolean>();
+  for (const { fields, rest } of rows)
+    for (const [at, field] of fields.entries()) {
+      if (at < fields.length - rest.length || field === "" || columns.has(at)) continue;
+      isPort.set(at, isPort.get(at) !== false && /^[1-9]\d{0,4}$/u.test(field) && Number(field) <= 65_535);
+    }
+  const number = [...isPort].flatMap(([at, fits]) => (fits ? String(at + 1) : []))[0];
+  return number && `field ${number} is not used; if it is the SSH port, add --column ${number}=port`;
 }
 
 function numberedColumns({ name }: TextFile, mapped: ReadonlyMap<string, string>): ReadonlyMap<number, Column> {

@@ -74,6 +74,12 @@ it("stops trying credentials that three devices rejected", async () => {
   ]);
 });
 
+it("takes a name that is an IP address as the address of a new device", async () => {
+  const csv = "hostname,ip\n192.0.2.11,\nr1.example.net,\n";
+  expect(await load(csv, "--preview")).toEqual(["add", "bad-request"]);
+  expect(await load(csv, "--preview", "--column", "hostname=address")).toEqual(["add", "add"]);
+});
+
 it("previews 2,000 devices", async () => {
   const rows = Array.from({ length: 2000 }, (_, index) => `r${String(index)},127.0.0.1:${String(index + 1)}`);
   expect(await load(["name,address", ...rows].join("\n"), "--preview")).toEqual(rows.map(() => "add"));

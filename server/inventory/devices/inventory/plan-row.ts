@@ -1,4 +1,5 @@
 /** Compares one device of an inventory with its record. Contacts nothing. */
+import { isIPv4 } from "node:net";
 import type { ContactRequest } from "../../../../contract/activities/inventory.ts";
 import {
   type InventoryRequest,
@@ -79,9 +80,11 @@ function withCli(
   return { ...settings, provider, address, ...(takesProfile && { profile }) };
 }
 
-async function added(context: RowContext, name: string, settings: SetDeviceRequest): Promise<Connection> {
-  const { address, credentials } = settings;
-  if (address === undefined) throw badRequest("a new device needs an address");
+async function added(context: RowContext, name: string, given: SetDeviceRequest): Promise<Connection> {
+  const { address = isIPv4(name) ? name : undefined, credentials } = given;
+  if (address === undefined)
+    throw badRequest("a new device needs an address; to use the names of a CSV file, add --column NAME_HEADER=address");
+  const settings = { ...given, address };
   if (credentials === undefined)
     throw badRequest("a new device needs a credentials reference, such as --credentials env:NET");
   const contact = { ...(await newDeviceRequest(context, name, settings)), modules: context.moduleFolder };

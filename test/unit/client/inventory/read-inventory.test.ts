@@ -7,14 +7,18 @@ import { deviceOf } from "../../../../client/inventory/device-request.ts";
 import { type Inventory, readInventory } from "../../../../client/inventory/read-inventory.ts";
 
 /** Reads the first file. */
-async function read(files: Readonly<Record<string, string | Buffer>>, notSecret?: string[]): Promise<Inventory> {
+async function read(
+  files: Readonly<Record<string, string | Buffer>>,
+  notSecret?: string[],
+  columns?: ReadonlyMap<string, string>,
+): Promise<Inventory> {
   const folder = await mkdtemp(join(tmpdir(), "tenure-inventory-"));
   onTestFinished(() => rm(folder, { recursive: true }));
   for (const [name, content] of Object.entries(files)) {
     await mkdir(dirname(join(folder, name)), { recursive: true });
     await writeFile(join(folder, name), content);
   }
-  return readInventory(join(folder, Object.keys(files)[0] ?? ""), { notSecret });
+  return readInventory(join(folder, Object.keys(files)[0] ?? ""), { notSecret, ...(columns && { columns }) });
 }
 const devices = ({ hosts }: Inventory): readonly object[] => hosts.map((host) => deviceOf(host, {}));
 
@@ -34,6 +38,26 @@ describe("variables of a Nornir host", () => {
 
 describe("CSV", () => {
   const PLAIN = "name,address,site,var.id\nr1,192.0.2.1,Köln–Süd,007\n";
+
+  it("uses the names as addresses on request, unless a row has its own", async () => {
+    const files = { "a.csv": "hostname,ip\nr1.example.net,\nr2,192.0.2.2\n" };
+    expect(devices(await read(files, [], new Map([["hostname", "address"]])))).toMatchObject([
+      { name: "r1.example.net", address: "r1.example.net" },
+      { name: "r2", address: "192.0.2.2" },
+    ]);
+  });
+
+  it.each([
+    ["161,", "161 is the port of SNMP; to use the default port, add --column port=ignore"],
+    ["1161,udp6", "a UDP port is probably that of SNMP; to use the default port, add --column port=ignore"],
+    ["830,tcp", undefined],
+  ])("warns once of the SNMP port in %s", async (cells, warning) => {
+    const inventory = await read({
+      "a.csv": `hostname,ip,port,transport\n192.0.2.1,,${cells}\nr2,192.0.2.2,${cells}\n`,
+    });
+    expect(inventory.hosts.map((host) => host.warning)).toEqual([warning, undefined]);
+    expect(devices(inventory)[0]).toMatchObject({ address: `192.0.2.1:${Number.parseInt(cells, 10)}` });
+  });
 
   it("reads provider options, and refuses a cell that has none", async () => {
     const inventory = await read({ "a.csv": "name,provider_options\nr1,target=a=b skipReads=vtp\nr2,word\n" });

@@ -45,6 +45,16 @@ test("a field before the model that is not used is named by its number", async (
   ]);
 });
 
+test("a field after the model that may be the port is named once, without its value", async () => {
+  const warnings = async (text, reading = {}) => (await load(text, reading)).hosts.map(({ warning }) => warning);
+  const text = "a:192.0.2.1:ios:HIDDEN:2201\nb:192.0.2.2:ios:HIDDEN:2202\nc:192.0.2.3:ios";
+  const expected = "field 5 is not used; if it is the SSH port, add --column 5=port";
+  expect(await warnings(text)).toEqual([expected, undefined, undefined]);
+  expect(await warnings("a:ios:1234\nb:ios:HIDDEN\n")).toEqual([undefined, undefined]);
+  const { rows, hosts } = await load(text, { columns: new Map([["5", "port"]]) });
+  expect([rows[0], hosts[0].warning]).toEqual(["a 192.0.2.1:2201 cisco-ios-cli", undefined]);
+});
+
 test("only devices that are up are loaded, and the others are named", async () => {
   const { rows, skipped } = await load("a;arista;UP\nb;cisco;down;since May\nc;cisco;ticketed\n");
   expect(rows).toEqual(["a a arista-eos-cli"]);
