@@ -1,10 +1,10 @@
 /** The name and the text of a device's file, and writing it into a plain directory. */
-import { mkdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { grouped } from "../../../model/grouped.ts";
 import { visibleText } from "../../../model/visible-text.ts";
 import { errorMessage } from "../../../runtime/error-message.ts";
 import { CliError } from "../../cli-error.ts";
+import { replaceFile } from "../../replace-file.ts";
 import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 import { readOptionalText } from "../../text-file.ts";
 
@@ -67,15 +67,11 @@ export async function writeExported(folder: string, file: string, text: string):
   await writeWhole(folder, file, text);
 }
 
-/** Never leaves half a file. The draft is always a new file, so that it has the mode from its first byte. */
+/** Never leaves half a file. */
 export async function writeWhole(folder: string, file: string, text: string, mode = 0o666): Promise<void> {
   const path = join(folder, file);
   try {
-    await mkdir(folder, { recursive: true });
-    const draft = join(folder, `.${file}.tmp`);
-    await rm(draft, { force: true });
-    await writeFile(draft, text, { flag: "wx", mode });
-    await rename(draft, path);
+    await replaceFile(path, text, mode);
   } catch (error) {
     throw exportError(`cannot write ${path}: ${errorMessage(error)}`);
   }

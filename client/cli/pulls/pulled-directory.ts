@@ -1,11 +1,12 @@
 /** Reads a directory for a pull, and writes the result. It writes nothing outside the directory or through a link. */
-import { lstat, mkdir, realpath, rename, rm, stat, writeFile } from "node:fs/promises";
-import { basename, dirname, join, relative, sep } from "node:path";
+import { lstat, realpath, rm, stat } from "node:fs/promises";
+import { join, relative, sep } from "node:path";
 import type { PullRequest, PulledFiles } from "../../../contract/api/pulls/routes.ts";
 import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 import { errorMessage } from "../../../runtime/error-message.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { DOCUMENT_NAME, listFiles } from "../../list-files.ts";
+import { replaceFile } from "../../replace-file.ts";
 import { readFileBytes } from "../../text-file.ts";
 import { gitRunner, isInClone } from "../ci/git-checkout.ts";
 import { hasDirectory, readServiceFiles } from "../services/service-files.ts";
@@ -51,7 +52,7 @@ export async function writeFiles(directory: string, sent: PullRequest, files: Pu
     writes.push({ path, text: text && mark + text });
   }
   for (const { path, text } of writes)
-    await (text === undefined ? rm(path) : replaceFile(path, text)).catch((error: unknown) => {
+    await (text === undefined ? rm(path) : replaceKeepingMode(path, text)).catch((error: unknown) => {
       const message = `cannot write ${path}: ${errorMessage(error)}. Other files may have been changed`;
       throw new CliError({ code: "unwritable", message, remedy: "correct that, and repeat the command" }, error);
     });
@@ -85,11 +86,7 @@ async function unchangedMark(path: string, sent: string | undefined): Promise<st
   throw refusal(`${path} has changed during the command, or is not UTF-8`, "save it as UTF-8, and repeat the command");
 }
 
-/** A crash leaves the old text or the new one. A put skips the hidden temporary file. */
-async function replaceFile(path: string, text: string): Promise<void> {
-  const temporary = join(dirname(path), `.${basename(path)}.${String(process.pid)}.tmp`);
+async function replaceKeepingMode(path: string, text: string): Promise<void> {
   const { mode = 0o666 } = (await stat(path).catch(() => undefined)) ?? {};
-  await mkdir(dirname(path), { recursive: true });
-  await writeFile(temporary, text, { flag: "wx", mode });
-  await rename(temporary, path);
+  await replaceFile(path, text, mode);
 }
