@@ -62,7 +62,10 @@ export async function loadInto(
         message,
         places: [],
       })),
-      remedy: "edit the files yourself, or load without --into and then run tenure pull",
+      // A pull would have the same conflict, after the device has changed.
+      remedy: pulled.notPulled.some(({ reason }) => reason === "conflict")
+        ? "edit the files yourself"
+        : "edit the files yourself, or load without --into and then run tenure pull",
     });
   if (report.isWritten) await writeFiles(directory, body, pulled.files);
   session.result(report, () => [...fileLines(report), loadSummary(report)]);

@@ -91,6 +91,21 @@ export function isSameData(a: Field, b: Field): boolean {
   return a === b || dataKey(a) === dataKey(b);
 }
 
+/** The innermost fields that differ. A list whose length differs counts as one. */
+export function differingFields(a: Field, b: Field, path: FieldPath = []): readonly FieldPath[] {
+  if (isSameData(a, b)) return [];
+  if (isMap(a) && isMap(b))
+    return Object.keys({ ...a, ...b }).flatMap((key) =>
+      differingFields(member(a, key), member(b, key), [...path, key]),
+    );
+  if (!isList(a) || !isList(b) || a.length !== b.length) return [path];
+  return a.flatMap((item, at) => differingFields(item, b[at], [...path, at]));
+}
+
+export function fieldAt(root: Field, path: FieldPath): Field {
+  return path.reduce<Field>((value, step) => (isList(value) ? value[Number(step)] : member(value, String(step))), root);
+}
+
 export function hasExpression(value: Field): boolean {
   return dataKey(value).includes("${");
 }

@@ -2,7 +2,7 @@
 import { type SelectableDevice, selects } from "../../../model/device-selector.ts";
 import { grouped } from "../../../model/grouped.ts";
 import { readServiceDocuments } from "../../documents/documents.ts";
-import { type DataMap, isSameData, member, readData } from "../data/document-data.ts";
+import { type DataMap, type FieldPath, differingFields, isSameData, member, readData } from "../data/document-data.ts";
 import { mergeData } from "../data/merge-data.ts";
 import { type NamedText, documentId } from "../pull-sources.ts";
 import { DocumentFile } from "../text/document-file.ts";
@@ -47,6 +47,10 @@ export function editsBetween(before: readonly NamedText[], after: readonly Named
 
 export function reversed({ id, from, to }: DocumentEdit): DocumentEdit {
   return { id, from: to, to: from };
+}
+
+export function editedFields({ from, to }: DocumentEdit): readonly FieldPath[] {
+  return differingFields(dataOf(from), dataOf(to));
 }
 
 /** Whether either version targets one of the devices. */

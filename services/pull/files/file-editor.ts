@@ -8,6 +8,8 @@ import {
   type DataMap,
   type Field,
   dataText,
+  differingFields,
+  fieldAt,
   fieldName,
   isList,
   isSameData,
@@ -109,17 +111,16 @@ export class FileEditor {
       isEdited ? this.#conflict(written, conflict, versions) : conflict.desired,
     );
     if (this.#directory.replace(written, merged as DataMap)) return;
-    const message = "its text cannot be edited into a valid document, for example because of a YAML alias";
+    const differences = differingFields(versions.file, merged).map((path) =>
+      differenceText({ path, file: fieldAt(versions.file, path), desired: fieldAt(merged, path) }, versions),
+    );
+    const message = `the text at line ${String(written.position.line)} cannot be edited into a valid document: ${differences.join("; ")}`;
     this.#note("conflict", documentId(written), written, message);
   }
 
-  #conflict(written: ServiceDocument, { path, file, desired }: Conflict, documents: Versions): Field {
-    const isSecret = mayHoldSecret(file, documents.file) || mayHoldSecret(desired, documents.desired);
-    const message = isSecret
-      ? `${fieldName(path)} differs between the file and desired state, and may be a secret`
-      : `${fieldName(path)} is ${valueText(file)} in the file, and ${valueText(desired)} in desired state`;
-    this.#note("conflict", documentId(written), written, message);
-    return file;
+  #conflict(written: ServiceDocument, conflict: Conflict, documents: Versions): Field {
+    this.#note("conflict", documentId(written), written, differenceText(conflict, documents));
+    return conflict.file;
   }
 
   /** The copy gets the comments and the edits of the shared document. */
@@ -190,7 +191,7 @@ export class FileEditor {
     const kind = textMember(data, "definition") || textMember(data, "kind");
     placeDocument(
       this.#directory,
-      { ...added, name: textMember(data, "name"), kind, targets: targetsOf(data) },
+      { ...added, name: textMember(data, "name"), kind, targets: targetsOf(data), data },
       this.#tenants,
     );
   }
@@ -213,6 +214,13 @@ function targetsOf(document: DataMap): readonly string[] {
 function withPlaceOf(model: DataMap, document: Field): DataMap {
   const fields = ["name", "targets", "when", "renamedFrom"].map((key) => [key, member(model, key)] as const);
   return withMembers((document ?? {}) as DataMap, Object.fromEntries(fields));
+}
+
+function differenceText({ path, file, desired }: Omit<Conflict, "base">, documents: Versions): string {
+  const isSecret = mayHoldSecret(file, documents.file) || mayHoldSecret(desired, documents.desired);
+  return isSecret
+    ? `${fieldName(path)} differs between the file and desired state, and may be a secret`
+    : `${fieldName(path)} is ${valueText(file)} in the file, and ${valueText(desired)} in desired state`;
 }
 
 function valueText(value: Field): string {

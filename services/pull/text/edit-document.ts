@@ -22,6 +22,7 @@ import {
   type Data,
   type DataMap,
   type Field,
+  fieldAt,
   interleaved,
   isList,
   isMap,
@@ -31,6 +32,7 @@ import {
   withBlocks,
 } from "../data/document-data.ts";
 import { pairByIdentity, pairByPlace } from "../data/pair-items.ts";
+import { type AliasUse, firstUse, lostAnchor } from "./anchors.ts";
 
 interface Span {
   readonly start: number;
@@ -45,6 +47,8 @@ interface Source {
   readonly text: string;
   readonly isJson: boolean;
   readonly newline: string;
+  /** This map is to lose its merge key. */
+  readonly unmerged?: YAMLMap;
 }
 
 /** A member of a collection as the text has it. It starts at its key or dash. */
@@ -75,15 +79,62 @@ const LONG_LINE = 160;
 /** A line that a small edit makes a little longer stays one line, so that the difference is one line. */
 const LEAST_GROWTH = 60;
 
-/** Undefined if no edit gives exactly `next`, as when an alias shares the changed value. */
-export function editDocument(text: string, next: DataMap, isJson = false): string | undefined {
-  const data = readData(text);
-  if (isSameData(data, next)) return text;
-  const { contents } = parseDocument(text, { keepSourceTokens: true, uniqueKeys: false });
-  if (data === undefined || contents === null) return undefined;
-  const splice = editNode({ text, isJson, newline: newlineOf(text) }, contents, data, next, 0);
-  const edited = splice && spliced(text, { start: 0, end: text.length }, splice);
-  return edited !== undefined && isSameData(readData(edited), next) ? edited : undefined;
+/**
+ * Undefined if no edit gives exactly `next`. The edit of an anchored value also changes its aliases, so a further pass
+ * gives those their own values. An anchor that a pass would delete first moves to its next user.
+ */
+export function editDocument(original: string, next: DataMap, isJson = false): string | undefined {
+  const aliases = original.split("*").length - 1;
+  let text: string | undefined = original;
+  for (let pass = 0; pass <= 2 * aliases + 1 && text !== undefined; pass += 1) {
+    const data = readData(text);
+    if (isSameData(data, next)) return text;
+    text = data && afterPass({ text, isJson, newline: newlineOf(text) }, data, next);
+  }
+  return undefined;
+}
+
+function afterPass(source: Source, data: DataMap, next: DataMap): string | undefined {
+  const root = rootOf(source.text);
+  const splice = root && editNode(source, root, data, next, 0);
+  if (root === undefined || splice === undefined) return undefined;
+  const edited = withSplice(source.text, splice);
+  const editedRoot = edited.includes("*") ? rootOf(edited) : undefined;
+  const lost = editedRoot && lostAnchor(editedRoot);
+  if (lost === undefined) return edited === source.text ? undefined : edited;
+  const use = firstUse(root, lost);
+  return use && withOwnValue(source, use, fieldAt(data, use.path), lost);
+}
+
+function rootOf(text: string): Node | undefined {
+  return parseDocument(text, { keepSourceTokens: true, uniqueKeys: false }).contents ?? undefined;
+}
+
+/** Writes out what an alias supplies. If further aliases follow, the result becomes their anchor. */
+function withOwnValue(
+  source: Source,
+  { node, path, isFollowed }: AliasUse,
+  value: Field,
+  name: string,
+): string | undefined {
+  if (value === undefined) return undefined;
+  const anchor = isFollowed && node.anchor === undefined ? `&${name}` : "";
+  const span = spanOf(source, node);
+  if (!isMapNode(node)) return withSplice(source.text, { ...span, text: `${anchor} ${flowText(value)}`.trimStart() });
+  const splice = editNode({ ...source, unmerged: node }, node, value, value, path.length);
+  const text = splice && withSplice(source.text, splice);
+  if (text === undefined || anchor === "") return text;
+  if (node.flow === true) return withSplice(text, { start: span.start, end: span.start, text: `${anchor} ` });
+  // The anchor of a block stands after its dash or key.
+  const lines = source.text.slice(0, commentsStart(source.text, span.start)).trimEnd();
+  const start = lines.replace(/[ \t]+#.*$/u, "").length;
+  const isOnItsLine = start > source.text.lastIndexOf("\n", span.start);
+  const lineBreak = isOnItsLine ? source.newline + " ".repeat(columnOf(source.text, span.start) - 1) : "";
+  return withSplice(text, { start, end: start, text: ` ${anchor}${lineBreak}` });
+}
+
+function withSplice(text: string, splice: Splice): string {
+  return spliced(text, { start: 0, end: text.length }, splice);
 }
 
 export function newlineOf(text: string): string {
@@ -121,13 +172,16 @@ function mapOf(source: Source, node: YAMLMap, from: DataMap, to: DataMap): Colle
     const { end } = spanOf(source, value ?? pair.key);
     written.set(key, { start: spanOf(source, pair.key).start, end, node: value, value: member(from, key) });
   }
-  // A merge key stays, and so do the members that it supplies.
-  const isSupplied = (key: string): boolean => !written.has(key) && isSameData(member(from, key), member(to, key));
+  // A merge key stays, and so do the members that it supplies, unless one of them has to be absent.
+  const merges =
+    node !== source.unmerged && Object.keys(from).every((key) => written.has(key) || Object.hasOwn(to, key));
+  const isSupplied = (key: string): boolean =>
+    merges && !written.has(key) && isSameData(member(from, key), member(to, key));
   const keys = interleaved([...written.keys()], Object.keys(to)).filter((key) => !isSupplied(key));
   const wanted = keys.flatMap((key): Wanted[] => {
     const own = written.get(key);
     const value = member(to, key);
-    if (key === "<<" && own !== undefined) return [{ key, value: key, written: { ...own, value: key } }];
+    if (key === "<<" && own !== undefined && merges) return [{ key, value: key, written: { ...own, value: key } }];
     return value === undefined ? [] : [{ key, value, written: own }];
   });
   return { written: [...written.values()], wanted };
@@ -161,23 +215,19 @@ function editedMember(source: Source, { value, written }: Wanted, end: number, d
   return splice && spliced(source.text, { start: written.start, end: Math.max(end, splice.end) }, splice);
 }
 
-/** Each member takes along the comment lines above it. Those of a deleted member stay, above the next one. */
-function editBlock(source: Source, { written, wanted }: Collection, depth: number): Splice {
+/** Each member takes along the comment lines above it. */
+function editBlock(source: Source, collection: Collection, depth: number): Splice {
   const { text, newline } = source;
+  const { written, wanted } = collection;
   const first = written[0]?.start ?? 0;
   // The comments at the top are about the whole document.
   const start = depth === 0 ? first : commentsStart(text, first);
   const lineBreak = newline + " ".repeat(columnOf(text, first));
-  const staying = new Set(wanted.map((each) => each.written?.start));
-  const leads = new Map<number | undefined, string>();
-  let orphaned = "";
-  let end = start;
-  for (const each of written) {
-    const lead = each.start === start ? lineBreak : text.slice(end, each.start);
-    if (staying.has(each.start)) leads.set(each.start, orphaned + lead);
-    orphaned = staying.has(each.start) ? "" : orphaned + lead.trimEnd();
-    end = lineEnd(text, each.end);
-  }
+  const ends = [start, ...written.map((each) => lineEnd(text, each.end))];
+  const { leads, orphaned } = keptLeads(
+    collection,
+    written.map((each, at) => (each.start === start ? lineBreak : text.slice(ends[at], each.start))),
+  );
   const members = wanted.map((each) => {
     const edited = editedMember(source, each, lineEnd(text, each.written?.end ?? 0), depth);
     const isKept = edited !== undefined && !outgrowsLine(edited, each);
@@ -186,7 +236,34 @@ function editBlock(source: Source, { written, wanted }: Collection, depth: numbe
     );
   });
   const joined = members.join("");
-  return { start, end, text: (start === first ? joined.trimStart() : joined) + orphaned };
+  return { start, end: ends.at(-1) ?? start, text: (start === first ? joined.trimStart() : joined) + orphaned };
+}
+
+/**
+ * `before` has the lines above each written member. The result has those of the members that stay, by their start.
+ * The comment directly above a deleted member may head the following ones too. It stays only if the next has none.
+ */
+function keptLeads(
+  { written, wanted }: Collection,
+  before: readonly string[],
+): { readonly leads: ReadonlyMap<number | undefined, string>; readonly orphaned: string } {
+  const staying = new Set(wanted.map((each) => each.written?.start));
+  const leads = new Map<number | undefined, string>();
+  let orphaned = "";
+  let heading = "";
+  for (const [at, { start }] of written.entries()) {
+    const lead = before[at] ?? "";
+    if (lead.includes("#")) heading = "";
+    if (staying.has(start)) {
+      leads.set(start, orphaned + heading + lead);
+      orphaned = heading = "";
+      continue;
+    }
+    const direct = commentsStart(lead, lead.length);
+    orphaned += lead.slice(0, direct).trimEnd();
+    if (direct < lead.length) heading = lead.slice(lead.slice(0, direct).trimEnd().length).trimEnd();
+  }
+  return { leads, orphaned };
 }
 
 /** The line break before the comment lines directly above a member. Without any, the member's own offset. */
@@ -221,27 +298,43 @@ function sectionLines(key: string, value: Data, levels: number): readonly string
   return [label, ...lines.map((line) => `  ${line}`)];
 }
 
-/** Each member keeps the separator after it, which may hold its comment. */
-function editFlow(source: Source, { written, wanted }: Collection, depth: number): Splice {
+/** Each member keeps the comment lines above it, and the separator after it, which may hold its comment. */
+function editFlow(source: Source, collection: Collection, depth: number): Splice {
   const { text, newline } = source;
+  const { written, wanted } = collection;
   const start = written[0]?.start ?? 0;
   const column = columnOf(text, start);
   const usual = text.slice(start - column, start).trim() === "" ? `,${newline}${" ".repeat(column)}` : ", ";
+  const lineBreak = newline + " ".repeat(column);
+  const above = written.map((each, at) => commentsAbove(text, written[at - 1]?.end ?? 0, each.start));
+  const { leads } = keptLeads(collection, above);
   const separators = new Map(
-    written.slice(1).map((next, at) => [written[at], text.slice(written[at]?.end, next.start)]),
+    written.slice(1).map((next, at) => {
+      const comments = above[at + 1] ?? "";
+      return [written[at], text.slice(written[at]?.end, next.start - comments.length) + (comments && lineBreak)];
+    }),
   );
   const tail = LINE_TAIL.exec(restOfLine(text, written.at(-1)));
   const [lastTail = "", comma = "", comment] = tail ?? [];
-  if (comment !== undefined) separators.set(written.at(-1), `,${comment}${newline}${" ".repeat(column)}`);
+  if (comment !== undefined) separators.set(written.at(-1), `,${comment}${lineBreak}`);
   const members = wanted.map((each, at) => {
     const label = each.key === undefined ? "" : `${inlineText(source, each.key)}: `;
     const own = editedMember(source, each, each.written?.end ?? 0, depth) ?? label + inlineText(source, each.value);
-    return at === wanted.length - 1 ? own : own + (separators.get(each.written) ?? usual);
+    const lead = leads.get(each.written?.start) ?? "";
+    const comments = lead === "" ? "" : lead.trim() + lineBreak;
+    return comments + own + (at === wanted.length - 1 ? "" : (separators.get(each.written) ?? usual));
   });
   // If the bracket is on a later line, the new last member keeps its comment too.
   const lastComment = tail && LINE_TAIL.exec(restOfLine(text, wanted.at(-1)?.written))?.[2];
   const end = (written.at(-1)?.end ?? start) + lastTail.length;
-  return { start, end, text: members.join("") + comma + (lastComment ?? "") };
+  const firstComments = above[0]?.trimStart() ?? "";
+  return { start: start - firstComments.length, end, text: members.join("") + comma + (lastComment ?? "") };
+}
+
+/** From the line break before them up to the member. Empty if there are none. */
+function commentsAbove(text: string, previousEnd: number, start: number): string {
+  const between = text.slice(previousEnd, start);
+  return between.includes("\n") ? between.slice(commentsStart(between, between.length)) : "";
 }
 
 /** The comma and the comment after the last value of a line. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { writtenData } from "../../../../services/pull/data/document-data.ts";
+import { type DataMap, writtenData } from "../../../../services/pull/data/document-data.ts";
 import { DocumentFile } from "../../../../services/pull/text/document-file.ts";
 import { editDocument } from "../../../../services/pull/text/edit-document.ts";
 
@@ -41,6 +41,47 @@ test.each([
   ["Windows line ends", "a: 1\r\nc: 3\r\n", "a: 1\r\nb: 2\r\nc: 3\r\n"],
   ["an alias is replaced", "a: &x 1\nb: *x\n", "a: &x 1\nb: 2\n"],
   ["a merge key stays", "a: &x { p: 1, q: 1 }\nb:\n  <<: *x\n", "a: &x { p: 1, q: 1 }\nb:\n  q: 2\n  <<: *x\n"],
+  [
+    "a comment is deleted with its item if the next has its own",
+    "l:\n  # DNS\n  - { seq: 10 }\n  # Web\n  - { seq: 20 }\n",
+    "l:\n  # Web\n  - { seq: 20 }\n",
+  ],
+  ["a comment is deleted with the last item", "l:\n  - 1\n  # two\n  - 2\nz: 1\n", "l:\n  - 1\nz: 1\n"],
+  ["a comment is deleted with all items below it", "l:\n  # a\n  - 1\n  - 2\n  # b\n  - 3\n", "l:\n  # b\n  - 3\n"],
+  [
+    "a comment that stands apart stays",
+    "l:\n  - 1\n  # rest\n\n  # two\n  - 2\n  # three\n  - 3\n",
+    "l:\n  - 1\n  # rest\n  # three\n  - 3\n",
+  ],
+  ["a flow list loses its first comment", "l: [\n  # a\n  1,\n  # b\n  2\n]\n", "l: [\n  # b\n  2\n]\n"],
+  [
+    "a flow list loses a comment between others",
+    "l: [\n  1, # one\n  # b\n  2,\n  # c\n  3\n]\n",
+    "l: [\n  1, # one\n  # c\n  3\n]\n",
+  ],
+  ["an alias of a changed value gets the old one", "a: &x 1\nb: *x\n", "a: &x 2\nb: 1\n"],
+  ["an alias of a changed list gets the old one", "a: &x [1]\nb: *x\n", "a: &x [1, 2]\nb: [1]\n"],
+  ["the next alias gets a deleted anchor", "a: &x [1]\nb: *x\nc: *x\n", "b: &x [1]\nc: *x\n"],
+  [
+    "entries that inherited a changed field get the old value",
+    "l:\n  - &desk\n    name: e1\n    vlan: 10\n  - <<: *desk\n    name: e2\n",
+    "l:\n  - &desk\n    name: e1\n    vlan: 20\n  - <<: *desk\n    name: e2\n    vlan: 10\n",
+  ],
+  [
+    "an entry does not inherit a new field",
+    "l:\n  - &desk { name: e1, vlan: 10 }\n  - { <<: *desk, name: e2 }\n",
+    "l:\n  - &desk { name: e1, vlan: 10, mtu: 9000 }\n  - { name: e2, vlan: 10 }\n",
+  ],
+  [
+    "the next entry gets the anchor and the fields of a deleted one",
+    "l:\n  - &desk\n    name: e1\n    vlan: 10\n  - <<: *desk\n    name: e2 # two\n  - <<: *desk\n    name: e3\n",
+    "l:\n  - &desk\n    name: e2 # two\n    vlan: 10\n  - <<: *desk\n    name: e3\n",
+  ],
+  [
+    "the next field gets the anchor of a deleted one",
+    "a: &x { p: 1 }\nb: # two\n  <<: *x\nc:\n  <<: *x\n",
+    "b: &x # two\n  p: 1\nc:\n  <<: *x\n",
+  ],
 ])("%s", (_, before, after) => {
   expect(editDocument(before, writtenData(after))).toBe(after);
 });
@@ -50,8 +91,29 @@ test("a JSON file stays JSON", () => {
   expect(editDocument('{\n  "a": "w"\n}\n', writtenData(after), true)).toBe(after);
 });
 
-test("a value that an alias shares is not edited", () => {
-  expect(editDocument("a: &x 1\nb: *x\n", { a: 2, b: 1 })).toBeUndefined();
+test("each entry of a chain of anchors can be changed, extended, deleted or moved to the end", () => {
+  const text = `l:
+  - &a { name: a, p: 1, v: &v [1] }
+  - &b
+    <<: *a
+    name: b
+    q: 2
+  - { <<: [*b, *a], name: c }
+  - <<: *a
+    name: d
+    w: *v
+  - { <<: *b, name: e }
+`;
+  const items = writtenData(text)["l"] as DataMap[];
+  const lists = items.flatMap((item, at) => [
+    items.with(at, { ...item, p: 5, v: [2] }),
+    items.with(at, { ...item, extra: true }),
+    items.with(at, { name: item["name"]! }),
+    items.toSpliced(at, 1),
+    [...items.toSpliced(at, 1), item],
+  ]);
+  for (const l of [...lists, items.slice(2), items.toReversed()])
+    expect(writtenData(editDocument(text, { l }) ?? "failed: true")).toEqual({ l });
 });
 
 test("a deleted document takes its own comment, and leaves the file's header and a heading", () => {
