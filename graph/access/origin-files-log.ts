@@ -71,7 +71,7 @@ export interface OriginPut {
   readonly revision: number;
 }
 
-/** The last pull that changed the files in a directory. */
+/** The last pull of an origin whose files have edits of a pull. */
 export interface LastPull {
   readonly origin: string;
   /** Absolute, on the client's machine. */

@@ -1,5 +1,14 @@
 /** Loads, accepted drift and puts of single files reach the files of a directory, on simulated IOS and EOS switches. */
-import { mkdirSync, readFileSync, readdirSync, renameSync, statSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import type { OriginStatus } from "../../contract/api/system/origins.ts";
@@ -368,7 +377,32 @@ test("a pull takes back the edits of the last one if desired state no longer has
   expect(net.texts()["devices/x1.yaml"]).toBe(before["devices/x1.yaml"]!.replace("desks-x", "office-x"));
 
   net.edit("devices/x1.yaml", "vlan: 99", "vlan: 60");
-  expect((await net.pull()).lines, "the same edit by a person").toEqual([]);
+  const { lines: changed, output } = await net.pull(3);
+  expect(changed, "the same edit by a person").toEqual([]);
+  expect(output).toContain("the edit of spec.switchport.vlan comes from an earlier pull");
+  await net.put("--origin", "net/x");
+  await net.pull();
+});
+
+test("a reverted change leaves the files in another checkout, and after a pull whose result was lost", async () => {
+  const net = await Network.adopted("z", ["z1"]);
+  const before = net.texts();
+  const lines = `no vlan 40\nvlan 60\n name lab-z\ninterface ${PORT}\n description relabelled\n`;
+  const { plan } = await net.apply("load", "z1", net.ticket(lines));
+  await net.pull();
+  await net.apply("plan", "revert", plan);
+  const clone = `${net.path}-clone`;
+  cpSync(net.path, clone, { recursive: true });
+  const committed = net.texts()["devices/z1.yaml"]!;
+  const pulledInClone = async (): Promise<string> => {
+    writeFileSync(join(clone, "devices/z1.yaml"), committed);
+    await net.tenure(0, "pull", clone);
+    return readFileSync(join(clone, "devices/z1.yaml"), "utf8");
+  };
+  expect([await pulledInClone(), await pulledInClone()]).toEqual(Array(2).fill(before["devices/z1.yaml"]));
+  await net.pull();
+  expect(net.texts()).toEqual(before);
+  await net.expectSettled("z");
 });
 
 test("a load can be reverted after it was pulled and put, and a device returns to its shared document", async () => {

@@ -1,71 +1,90 @@
 /**
  * Until the files are put, the edits of a pull look like a person's. A later pull would keep them although desired state
- * has changed again, and a put would repeat a reverted change. So each pull is remembered, and the next one of the same
- * directory first takes those edits back.
+ * has changed again, and a put would repeat a reverted change. So the edits are remembered for their origin, and the next
+ * pull in any checkout first takes them back.
  *
  *     step                  last applied   file       desired state
  *     paste, pull           mtu 1500       mtu 9000   mtu 9000
  *     revert                mtu 1500       mtu 9000   mtu 1500
  *     pull                  mtu 1500       mtu 1500   mtu 1500
+ *
+ * The server does not learn whether the result of a pull was written and committed. So it also remembers the edits that a
+ * pull took back. If the next pull gets the very same file, it takes them back again. In any other file, a person may have
+ * repeated the edit, so it stays and is named.
  */
 import type { PullRequest, PulledFiles } from "../../../contract/api/pulls/routes.ts";
 import type { LastPull } from "../../../graph/access/origin-files-log.ts";
-import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
-import type { GraphStore } from "../../../graph/store.ts";
-import { appendTo } from "../../../model/grouped.ts";
+import { digestOf } from "../../../graph/canonical-json.ts";
+import { fieldName } from "../../../services/pull/data/document-data.ts";
 import { Directory, type FileChange, type PullFiles } from "../../../services/pull/files/directory.ts";
 import {
   type DocumentEdit,
   carryEdit,
   concerns,
+  editedFields,
   editsBetween,
   reversed,
   withChanges,
 } from "../../../services/pull/files/document-edits.ts";
-import { type NamedText, documentId } from "../../../services/pull/pull-sources.ts";
-import { decrypted, putEncrypted } from "./pull-documents.ts";
+import type { NamedText, PullNote } from "../../../services/pull/pull-sources.ts";
 import type { Moment } from "./pull-moment.ts";
+import { type Place, type PulledEdit, earlierEdits, rememberEdits } from "./pulled-edits.ts";
 
-const FORMAT = "tenure-pulled-edits/1";
+type Pull = (files: readonly NamedText[]) => Promise<PulledFiles>;
+
 /** A CI job may get a new directory for each run. */
-const MAX_DIRECTORIES = 100;
+const MAX_DIRECTORIES = 20;
+const NAMED_FIELDS = 3;
 
-type Place = Pick<LastPull, "origin" | "directory">;
-
-interface Remembered extends DocumentEdit {
-  /** From `stampFinder`. */
-  readonly stamp: string;
-}
-
-/** Pulls into the files as they would be without the last pull, and carries the result into the real ones. */
+/** Pulls into the files as they would be without the earlier pulls, and carries the result into the real ones. */
 export async function withoutEarlierPull(
   { context: { store }, held }: Moment,
-  request: PullFiles & Pick<PullRequest, "origin" | "directory" | "isPreview">,
-  pull: (files: readonly NamedText[]) => Promise<PulledFiles>,
+  request: PullFiles & Place & Pick<PullRequest, "isPreview">,
+  pull: Pull,
 ): Promise<PulledFiles> {
-  const { files, origin = "", directory = "" } = request;
-  const place = { origin, directory };
-  const earlier = await earlierEdits(store, place);
+  const { files, origin, directory } = request;
+  const earlier = await earlierEdits(store, request);
   // The documents of a procedure's devices are not pulled, so their edits must stay.
   const heldDevices = (await store.devices()).filter(({ id }) => held.has(id));
-  const kept = earlier.filter((edit) => concerns(edit, heldDevices));
-  const open = earlier.filter((edit) => !kept.includes(edit));
-  const undone = open.length === 0 ? [] : carried(request, open.map(reversed).reverse());
+  const kept = new Set(earlier.filter((edit) => concerns(edit, heldDevices)));
+  const open = earlier.filter((edit) => !kept.has(edit));
+  const fileOf = fileDigests(request);
+  const isCertain = (edit: PulledEdit): boolean =>
+    edit.takenBack === undefined || edit.directories.includes(directory) || edit.takenBack.file === fileOf(edit);
+  const certain = open.filter(isCertain);
+
+  const undone = takenBack(request, certain);
   const own = withChanges(files, undone);
-  const pulled = await pull(own);
-  const result = withChanges(own, pulled.files);
-  const changes = undone.length === 0 ? pulled.files : carried(request, editsBetween(files, result));
-  const edits = [...kept, ...editsBetween(own, result)];
-  if (request.isPreview !== true) await rememberEdits(store, { ...place, complete: completion(pulled, edits) }, edits);
-  return { ...pulled, files: changes };
+  const found = await pull(own);
+  const result = withChanges(own, found.files);
+  const withoutAll = certain.length === open.length ? own : withChanges(files, takenBack(request, open));
+  const doubts = await doubtNotes({ own, result, withoutAll }, found.notPulled, pull);
+  const pulled = { ...found, notPulled: [...found.notPulled, ...doubts] };
+
+  const edits = editsBetween(own, result);
+  if (request.isPreview !== true) {
+    const changed = new Set(undone.flatMap(({ documents }) => documents.map(({ name }) => name)));
+    const takenFrom = (edit: PulledEdit): string | undefined =>
+      isCertain(edit) && changed.has((edit.to ?? edit.from)?.name ?? "") ? fileOf(edit) : undefined;
+    const next = [...kept, ...afterPull(open, edits, directory, takenFrom)];
+    await rememberEdits(store, { origin, directory, complete: completion(pulled, [...kept, ...edits]) }, next);
+  }
+  return { ...pulled, files: undone.length === 0 ? pulled.files : carried(request, editsBetween(files, result)) };
 }
 
-function completion(
-  { origin, revision, notPulled }: PulledFiles,
-  edits: readonly DocumentEdit[],
-): LastPull["complete"] {
-  const hasDeletion = edits.some(({ to }) => to === undefined);
-  return notPulled.length === 0 ? { origin, revision, hasDeletion } : undefined;
+/** By edit: the digest of the file that has its document, or had it. */
+function fileDigests(request: PullFiles): (edit: DocumentEdit) => string {
+  const directory = new Directory(request);
+  const digests = new Map(request.files.map(({ name, text }) => [name, digestOf(text)]));
+  return ({ id, from, to }) => digests.get(directory.find(id)?.position.source ?? (to ?? from)?.path ?? "") ?? "";
+}
+
+/** The newest first. A document that several pulls deleted returns once. */
+function takenBack(files: PullFiles, edits: readonly DocumentEdit[]): readonly FileChange[] {
+  if (edits.length === 0) return [];
+  const lastDeletions = new Map(edits.filter(({ to }) => to === undefined).map((edit) => [edit.id, edit]));
+  const distinct = edits.filter((edit) => edit.to !== undefined || lastDeletions.get(edit.id) === edit);
+  return carried(files, distinct.map(reversed).reverse());
 }
 
 function carried(files: PullFiles, edits: readonly DocumentEdit[]): readonly FileChange[] {
@@ -74,64 +93,60 @@ function carried(files: PullFiles, edits: readonly DocumentEdit[]): readonly Fil
   return directory.changes();
 }
 
-/** Without the edits of files that were put since. A prune deletes an old record. */
-async function earlierEdits(store: GraphStore, place: Place): Promise<readonly DocumentEdit[]> {
-  const last = store.originFiles.table.pulls?.find((each) => isAt(each, place));
-  const edits = last && ((await decrypted(store, FORMAT, last.edits)) as readonly Remembered[] | undefined);
-  if (edits === undefined) return [];
-  const stampOf = await stampFinder(store);
-  return edits.filter(({ id, stamp }) => stampOf(id).includes(stamp));
+/** Names what would be different if the doubtful edits were taken back too. */
+async function doubtNotes(
+  { own, result, withoutAll }: Readonly<Record<"own" | "result" | "withoutAll", readonly NamedText[]>>,
+  notes: readonly Pick<PullNote, "subject">[],
+  pull: Pull,
+): Promise<readonly PullNote[]> {
+  if (editsBetween(own, withoutAll).length === 0) return [];
+  const named = new Set(notes.map(({ subject }) => subject));
+  const differences = editsBetween(result, withChanges(withoutAll, (await pull(withoutAll)).files));
+  return differences
+    .filter(({ id }) => !named.has(id))
+    .map((edit) => ({
+      reason: "conflict",
+      subject: edit.id,
+      file: (edit.from ?? edit.to)?.path,
+      message: `${doubtfulPart(edit)} comes from an earlier pull, and desired state has changed since. Put the directory to apply it again, or undo it in the file`,
+    }));
 }
 
-/** They replace those of the last pull of that directory. */
-async function rememberEdits(
-  store: GraphStore,
-  place: Omit<LastPull, "edits">,
+function doubtfulPart(edit: DocumentEdit): string {
+  if (edit.from === undefined) return "its deletion";
+  if (edit.to === undefined) return "the document";
+  return `the edit of ${editedFields(edit).slice(0, NAMED_FIELDS).map(fieldName).join(", ")}`;
+}
+
+/** An earlier edit that this pull did not make again is taken back. */
+function afterPull(
+  earlier: readonly PulledEdit[],
   edits: readonly DocumentEdit[],
-): Promise<void> {
-  const stampOf = await stampFinder(store);
-  const stamped = edits.map((each): Remembered => ({ ...each, stamp: stampOf(each.id)[0] }));
-  const own = edits.length === 0 ? [] : [{ ...place, edits: await putEncrypted(store, FORMAT, stamped) }];
-  await store.originFiles.record(({ definitions, services, pulls = [] }) => {
-    const others = pulls.filter((each) => !isAt(each, place));
-    if (own.length === 0 && others.length === pulls.length) return undefined;
-    return { origins: [], definitions, services, pulls: [...others, ...own].slice(-MAX_DIRECTORIES) };
+  directory: string,
+  takenFrom: (edit: PulledEdit) => string | undefined,
+): readonly PulledEdit[] {
+  const keyOf = ({ id, from, to }: DocumentEdit): string => JSON.stringify([id, from?.text, to?.text]);
+  const elsewhere = (edit: PulledEdit | undefined): readonly string[] =>
+    edit?.directories.filter((each) => each !== directory) ?? [];
+  const known = new Map(earlier.map((edit) => [keyOf(edit), edit]));
+  const repeated = new Set(edits.map(keyOf));
+  const outdated = [...known].flatMap(([key, edit]): PulledEdit | [] => {
+    const time = edit.takenBack?.time ?? Date.now();
+    return repeated.has(key)
+      ? []
+      : { ...edit, directories: elsewhere(edit), takenBack: { time, file: takenFrom(edit) } };
   });
+  const made = edits.map((edit) => ({
+    ...edit,
+    directories: [...elsewhere(known.get(keyOf(edit))), directory].slice(-MAX_DIRECTORIES),
+  }));
+  return [...outdated, ...made];
 }
 
-function isAt(pull: LastPull, { origin, directory }: Place): boolean {
-  return pull.origin === origin && pull.directory === directory;
-}
-
-/**
- * A stamp changes when a put records another file for the document. Without such a record, the stored document counts as
- * the last applied one, so its put changes the stamp too.
- *
- * Releases before 0.29 counted every put. Their stamps are the second ones.
- */
-async function stampFinder(store: GraphStore): Promise<(id: string) => readonly [string, string]> {
-  const { services: filedServices = [], definitions: filedDefinitions } = store.originFiles.table;
-  const services = await store.services();
-  const stored = new Map<string, unknown>([
-    ...services.map(({ name, revision }) => [serviceId(name), revision] as const),
-    ...(await store.definitions()).map(({ name, document }) => [definitionId(name), document] as const),
-  ]);
-  const unfiled = new Set(services.flatMap(({ name, details }) => (details?.unfiled ? serviceId(name) : [])));
-  const filed = new Map<string, unknown[]>();
-  for (const each of filedServices) appendTo(filed, serviceId(each.name), each);
-  for (const each of filedDefinitions) appendTo(filed, definitionId(each.name), each);
-  return (id) => {
-    const files = filed.get(id) ?? [];
-    const all = stored.has(id) ? [stored.get(id), ...files] : files;
-    const counted = files.length > 0 || unfiled.has(id) ? files : all;
-    return [digestOf(canonicalJson(counted)), digestOf(canonicalJson(all))];
-  };
-}
-
-function serviceId(name: string): string {
-  return documentId({ kind: "service", name });
-}
-
-function definitionId(name: string): string {
-  return documentId({ kind: "definition", name });
+function completion(
+  { origin, revision, notPulled }: PulledFiles,
+  edits: readonly DocumentEdit[],
+): LastPull["complete"] {
+  const hasDeletion = edits.some(({ to }) => to === undefined);
+  return notPulled.length === 0 && edits.length > 0 ? { origin, revision, hasDeletion } : undefined;
 }

@@ -49,7 +49,15 @@ export async function pullFiles(server: ServerContext, request: PullRequest, cal
   const moment = await presentMoment(server);
   if (request.load !== undefined) return pullAt(moment, request, caller);
   const documents = await pulledDocuments(server, request);
-  const real = { ...request, otherPaths: request.otherPaths ?? [], documents };
+  const { store } = moment.context;
+  const origin = originOf(store, request, documents, await (await desiredNow(store)).services());
+  const real = {
+    ...request,
+    origin,
+    directory: request.directory ?? "",
+    otherPaths: request.otherPaths ?? [],
+    documents,
+  };
   return withoutEarlierPull(moment, real, (files) => pullAt(moment, { ...request, files: [...files] }, caller));
 }
 
