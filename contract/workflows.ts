@@ -46,6 +46,8 @@ export const workflowId = {
   /** Also the id of its schedule. Temporal appends the time of each round. */
   watchDrift: (name: string) => `watch/${name}`,
   readState: (submission: string) => `state/${submission}`,
+  /** A run of `readState` for `tenure exec`. */
+  exec: (submission: string) => `exec/${submission}`,
   changeService: (submission: string) => `change/${submission}`,
   planAndApply: (plan: string) => `plan/${plan}`,
   applyTransaction: (transaction: string) => `apply/${transaction}`,

@@ -240,8 +240,8 @@ export function canTraceSession(connection: DeviceConnection): connection is Dev
 }
 
 export interface ReadOutput {
-  /** The output of an operational command from the device's profile. */
-  readonly readOutput: (command: string) => Promise<string>;
+  /** The output of an operational command from the device's profile. One that does not end is stopped with Ctrl-C. */
+  readonly readOutput: (command: string, stopAfterSeconds?: number) => Promise<string>;
 }
 
 export function canReadOutput(connection: DeviceConnection): connection is DeviceConnection & ReadOutput {

@@ -156,9 +156,9 @@ export const AREAS: readonly Area[] = [
   },
   {
     name: "state checks",
-    sources: ["analysis/health/**", "{plan,server/intent}/state/**", "activities/device/health/**"],
+    sources: ["analysis/{health,exec}/**", "{plan,server/intent}/state/**", "activities/device/health/**"],
     tests: [
-      ...tests("pipeline", "health state cli-state-checks"),
+      ...tests("pipeline", "health state cli-state-checks exec"),
       ...tests("peers", "operational-state frr-checked-changes frr-edits"),
       ...tests("vendors", "state-*"),
     ],

@@ -10,6 +10,7 @@ import type { DeviceDocuments, KeptObservation } from "./device-documents.ts";
 import { type SessionServices, withDevice } from "./device-session.ts";
 import { readDeviceState } from "./health/read-device-state.ts";
 import { makeSection } from "./plan-section.ts";
+import { runCommand } from "./run-command.ts";
 import type { SectionRequest } from "./section-request.ts";
 import type { PlannedSection } from "../../contract/planned-devices.ts";
 import type { OwnLogin } from "../../plan/section/own-login.ts";
@@ -103,7 +104,10 @@ export function createDeviceReadActivities(services: DeviceReadOptions): DeviceR
         return section(session, { ...wish, purpose: "plan", observed });
       }),
 
-    readDeviceState: (request) => readDeviceState(services, request),
+    readDeviceState: ({ device, query }) =>
+      query.command === undefined
+        ? readDeviceState(services, { device, query })
+        : runCommand(services, device, query.command),
 
     checkDriftOf: ({ target }) =>
       withSession(target.device, async (session) => {

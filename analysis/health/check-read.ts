@@ -3,19 +3,29 @@ import { getOrCreate } from "../../model/grouped.ts";
 import type { MonitoredKind } from "../../plan/documents/health-check.ts";
 import { type TableSource, inKeyOrder } from "../../plan/state/collect-tables.ts";
 import type { StateRow, TableName } from "../../plan/state/tables.ts";
+import type { PingTarget } from "../exec/ping.ts";
 import { type DeviceState, reportedIds } from "./device-state.ts";
 
 export const STATUS_TABLES: Readonly<Record<MonitoredKind, TableName>> = { Interface: "interfaces", BGPPeer: "bgp" };
+
+export interface PingResult {
+  readonly output: string;
+  /** Undefined if the output has no statistics. */
+  readonly replies: number | undefined;
+}
 
 export class CheckRead {
   /** For paths and counts of accepted prefixes. On a CLI device it sends its own commands, also those of `tables`. */
   readonly state: DeviceState;
   readonly tables: TableSource;
+  /** Throws if the device refuses the command. */
+  readonly ping: (target: PingTarget) => Promise<PingResult>;
   readonly #rows = new Map<MonitoredKind, Promise<readonly StateRow[]>>();
 
-  constructor(state: DeviceState, tables: TableSource) {
+  constructor(state: DeviceState, tables: TableSource, ping: CheckRead["ping"]) {
     this.state = state;
     this.tables = tables;
+    this.ping = ping;
   }
 
   /** Throws if the table cannot be read. */

@@ -7,6 +7,7 @@ import { KIND_NOUNS } from "../../plan/text/check-text.ts";
 import { peerSubject } from "../../resources/status.ts";
 import { checkProblem } from "../../services/documents/checks/check-problem.ts";
 import { type CheckSpec, durationSeconds } from "../../services/documents/checks/check-spec.ts";
+import { pingProblem } from "../exec/ping.ts";
 import { type DeviceModel, devicePath, statusReader, subjectId } from "./device-state.ts";
 import { takenDown } from "./taken-down.ts";
 
@@ -52,6 +53,7 @@ function subjectOf(
       path: formatInstancePath(path),
       condition: spec.condition,
     }));
+  if (spec.check === "ping") return pingSubject(spec, change);
   const of = spec.check === "interface" || spec.check === "interfaces" ? "Interface" : "BGPPeer";
   const reader = statusReader(change, of);
   if (reader === undefined) return unsupported(`${KIND_NOUNS[of]}s`);
@@ -69,6 +71,17 @@ function subjectOf(
       ? { kind: "prefixes", percent, except }
       : { kind: "prefixes", percent, id: subjectId(peerSubject(address, vrf)), except: [] },
   );
+}
+
+function pingSubject(
+  spec: Extract<AssignedCheck, { readonly check: "ping" }>,
+  { profile }: DeviceModel,
+): Result<CheckSubject> {
+  const { address, vrf, source } = spec;
+  const problem = pingProblem(profile.shell, spec);
+  if (problem === undefined) return ok({ kind: "ping", address, ...(vrf && { vrf }), ...(source && { source }) });
+  const remedy = "limit the check with `devices` in a check file, or with `when` in a template";
+  return failure([{ ...checkProblem("check-unsupported", `cannot ping ${address}: ${problem}`), remedy }]);
 }
 
 /** Spells an address as session ids do. The VRF follows ` vrf `, or `@` as in `--check`. */

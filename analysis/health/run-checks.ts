@@ -5,13 +5,14 @@ import type {
   CheckSubject,
   HealthCheck,
   PathCheck,
+  PingCheck,
   StatusCheck,
   StayUpCheck,
 } from "../../plan/documents/health-check.ts";
 import { compareTables } from "../../plan/state/compare-tables.ts";
 import { stateFailures } from "../../plan/state/state-text.ts";
 import { isUp } from "../../plan/state/tables.ts";
-import { KIND_NOUNS } from "../../plan/text/check-text.ts";
+import { KIND_NOUNS, pingText } from "../../plan/text/check-text.ts";
 import { CompileBudget } from "../../services/compile/compile-budget.ts";
 import { decodeValue, encodeValue, readCondition, shownValue, usesBefore } from "../../services/compile/condition.ts";
 import { type CheckRead, STATUS_TABLES } from "./check-read.ts";
@@ -33,6 +34,7 @@ export async function readBaseline(check: CheckSubject, read: CheckRead, running
     return [...values].map(([path, value]) => [path, encodeValue(value)]);
   }
   if (check.kind === "status") return (await statusFailures(check, read)).length === 0 ? [[check.id, check.state]] : [];
+  if (check.kind === "ping") return (await pingFailures(check, read)).length === 0 ? [[check.address, "up"]] : [];
   if (check.kind === "stay-up") return upBefore(check, read, running);
   const sessions =
     check.id === undefined
@@ -81,6 +83,8 @@ export function checkFailures(
       return statusFailures(check, read);
     case "prefixes":
       return prefixFailures(check, read, baseline);
+    case "ping":
+      return pingFailures(check, read);
     case "path":
       return pathFailures(check, read.state, new Map(baseline), breathe);
   }
@@ -97,6 +101,14 @@ async function statusFailures({ of, id, state: expected }: StatusCheck, read: Ch
   const { value } = (await read.row(of, id)) ?? {};
   if (value !== undefined && value !== "unknown" && isUp(value) === (expected === "up")) return [];
   return [`${KIND_NOUNS[of]} ${id} is ${value ?? "missing"}, expected ${expected}`];
+}
+
+/** One reply is enough, because the first request is often lost while the next hop is resolved. */
+async function pingFailures(check: PingCheck, read: CheckRead): Promise<readonly string[]> {
+  const { output, replies } = await read.ping(check);
+  if (replies !== undefined) return replies > 0 ? [] : [`${pingText(check)} got no reply`];
+  const lastRow = output.trim().split("\n").at(-1) ?? "";
+  return [`${pingText(check)} failed: ${lastRow.slice(0, SHOWN_CHARACTERS) || "no output"}`];
 }
 
 async function pathFailures(

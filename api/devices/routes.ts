@@ -13,6 +13,7 @@ import { isFromBrowser } from "../identity/caller.ts";
 import { recordingOf } from "../../server/operations/devices/recording.ts";
 import { deviceDetail } from "../../server/operations/devices/device-detail.ts";
 import { planDeviceTest } from "../../server/operations/devices/device-test.ts";
+import { getAnswer, startExec } from "../../server/operations/devices/exec.ts";
 import { testGroups } from "../../server/operations/devices/test-groups.ts";
 import { deviceViews } from "../../server/inventory/devices/device-views.ts";
 import { listDevices } from "../../server/inventory/devices/find-device.ts";
@@ -119,6 +120,11 @@ export function addDeviceRoutes(app: FastifyInstance, context: RequestContext, o
   route(app, "GET /v1/state-diffs", async ({ query: { from, to, wait } }) =>
     diffSnapshots(await getSnapshot(context, from, wait), await getSnapshot(context, to, wait)),
   );
+  route(app, "POST /v1/execs", ({ body, request }) => {
+    request.audit = { subject: body.command };
+    return startExec(context, body);
+  });
+  route(app, "GET /v1/answers/:answer", ({ params }) => getAnswer(store, params.answer));
   route(app, "GET /v1/runs/:kind/:id", ({ params, query }) => getRun(context, params, query.wait));
 
   route(app, "GET /v1/drift-watches", () => watchStatus(store, watches));

@@ -35,6 +35,7 @@ const ACTIONS: Readonly<Partial<Record<string, string>>> = {
   "POST /v1/drift-checks": "drift.check",
   "POST /v1/state-reads": "state.read",
   "POST /v1/state-snapshots": "state.snapshot",
+  "POST /v1/execs": "device.exec",
   "POST /v1/drift-watches": "watch.start",
   "DELETE /v1/drift-watches/:name": "watch.stop",
   "POST /v1/freezes": "freeze.start",

@@ -15,6 +15,7 @@ const FLEET_ROUTES = /^\/v1\/(?:search|query|compliance(?:\/file)?)$/u;
 
 /** Their replies may hold the configuration of any device. No tool of `tenure mcp` calls them. */
 const UNSELECTED_ROUTES: ReadonlySet<string> = new Set([
+  "/v1/answers/:answer",
   "/v1/diff",
   "/v1/documents/:digest",
   "/v1/runs/:kind/:id",

@@ -98,6 +98,10 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
       },
       load: async () => (await import("./devices/state.ts")).addState,
     },
+    {
+      words: { exec: "Run a read-only command or a ping on CLI devices" },
+      load: async () => (await import("./devices/exec.ts")).addExec,
+    },
   ],
   Changes: [
     {

@@ -4,6 +4,8 @@ import type { ResourceStatus } from "../../resources/status.ts";
 import type { List } from "../list.ts";
 
 export interface StateQuery {
+  /** Run this command of `tenure exec` instead. Each outcome then names an AnswerDocument. */
+  readonly command?: string | undefined;
   /** Read the values at this path instead of resource status. */
   readonly path?: string | undefined;
   /** Read the state tables instead. Each outcome then names a TablesDocument. */
@@ -44,4 +46,13 @@ export interface StateDocument {
   /** As a condition sees them, except that an integer beyond 2^53 is a string. */
   readonly values: readonly { readonly path: string; readonly value: unknown }[];
   readonly unreadable: readonly string[];
+}
+
+/** It names no device, so that equal answers have one digest. */
+export interface AnswerDocument {
+  readonly format: "tenure-answer/1";
+  /** Without secrets. */
+  readonly text: string;
+  readonly omittedLines?: number | undefined;
+  readonly noReply?: true | undefined;
 }

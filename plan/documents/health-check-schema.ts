@@ -28,6 +28,14 @@ export const prefixCheck = z.strictObject({
   except: texts,
 });
 
+/** At least one echo request from the device gets a reply. */
+export const pingCheck = z.strictObject({
+  kind: z.literal("ping"),
+  address: text,
+  vrf: optional(text),
+  source: optional(text),
+});
+
 export const pathCheck = z.strictObject({
   kind: z.literal("path"),
   path: text,
@@ -50,6 +58,7 @@ export const healthCheck = z.discriminatedUnion("kind", [
   z.extend(stayUpCheck, common),
   z.extend(statusCheck, common),
   z.extend(prefixCheck, common),
+  z.extend(pingCheck, common),
   z.extend(pathCheck, common),
 ]);
 

@@ -1,4 +1,4 @@
-import type { CheckSubject, HealthCheck, MonitoredKind, StateTerms } from "../documents/health-check.ts";
+import type { CheckSubject, HealthCheck, MonitoredKind, PingCheck, StateTerms } from "../documents/health-check.ts";
 import type { PlanSection } from "../documents/plan-document.ts";
 import { type Subjects, listedLosses } from "../state/expected-state.ts";
 import { DEFAULT_TOLERANCE } from "../state/tables.ts";
@@ -100,7 +100,13 @@ function subjectText(check: CheckSubject): string {
         : `BGP session ${check.id} keeps ${String(check.percent)}% of its accepted prefixes`;
     case "status":
       return `${KIND_NOUNS[check.of]} ${check.id} is ${check.state}`;
+    case "ping":
+      return `${pingText(check)} gets a reply`;
     case "path":
       return `${check.condition} at ${check.path}`;
   }
+}
+
+export function pingText({ address, vrf, source }: PingCheck): string {
+  return `ping ${address}${vrf === undefined ? "" : ` vrf ${vrf}`}${source === undefined ? "" : ` source ${source}`}`;
 }

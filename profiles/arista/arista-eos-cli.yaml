@@ -37,6 +37,16 @@ shell:
   errors:
     - '^% (?:Unavailable command|Incomplete token|Not supported|Cannot commit|BGP is already running)'
     - '^% (?:Address|Subnet) \S+ (?:is already assigned|overlaps with)'
+  readOnly:
+    - show running-config|startup-config $
+    - show running-config interface|interfaces
+    - show mlag|vxlan|uptime|hostname
+    - show ip virtual-router
+    - show system environment
+  ping:
+    ipv4: 'ping[ vrf {vrf}] {address}[ source {source}] repeat 3'
+    ipv6: 'ping[ vrf {vrf}] ipv6 {address}[ source {source}] repeat 3'
+    received: ' transmitted, (\d+) received'
   save: { command: write memory, success: Copy completed successfully }
   interfaces:
     command: show interfaces

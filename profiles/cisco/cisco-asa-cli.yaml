@@ -14,6 +14,7 @@ shell:
   enable: true
   setup: [terminal pager 0]
   end: ": end"
+  readOnly: [show route|ospf|failover|conn|xlate|access-list]
 
 dialect:
   ignore: ['^:(?: |$)', '^Cryptochecksum:']

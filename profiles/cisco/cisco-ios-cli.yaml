@@ -83,6 +83,18 @@ shell:
     - { asks: 'Continue\? ?\[confirm\]$', after: ^no aaa new-model$, answer: "" }
     - { asks: '^Destination filename \[startup-config\]\?$', answer: "" }
     - { asks: '^Overwrite the previous NVRAM configuration\? ?\[confirm\]$', answer: "" }
+  readOnly:
+    - show running-config|startup-config $
+    - show running-config interface
+    - show standby|glbp|switch|power|port-security|udld|errdisable|track|ospfv3
+    - show ip cef|protocols|eigrp
+    - show ip dhcp binding|snooping|pool
+    - show ip nat translations|statistics
+    - show vtp status
+    - show authentication sessions
+  ping:
+    ipv4: 'ping[ vrf {vrf}] {address}[ source {source}] repeat 3'
+    received: '^Success rate is \d+ percent \((\d+)/'
   save: { command: write memory, success: '\[OK\]' }
   interfaces:
     command: show interfaces

@@ -15,6 +15,10 @@ shell:
   setup: [terminal length 0, terminal width 511]
   end: end
   netconfProfile: cisco-iosxr
+  readOnly: [show route|ospf|ospfv3|cef|bundle|platform|l2vpn|evpn, show ipv4 interface]
+  ping:
+    ipv4: 'ping[ vrf {vrf}] {address}[ source {source}] count 3'
+    received: '^Success rate is \d+ percent \((\d+)/'
   interfaces:
     command: show interfaces
     patterns: ['^(?<name>\S+) is .*, line protocol is (?:administratively )?(?<state>\w+)']

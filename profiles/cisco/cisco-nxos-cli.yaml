@@ -14,6 +14,11 @@ facts:
 shell:
   setup: [terminal length 0, terminal width 511]
   netconfProfile: cisco-nxos
+  readOnly: [show vpc|hsrp|nve|l2route, show ntp peers|peer-status, show system resources|uptime]
+  ping:
+    ipv4: 'ping {address}[ source {source}][ vrf {vrf}] count 3'
+    ipv6: 'ping6 {address}[ source {source}][ vrf {vrf}] count 3'
+    received: ' transmitted, (\d+) packets received'
   interfaces:
     command: show interface
     patterns: ['^(?<name>\S+) is (?:up, line protocol is )?(?<state>up|down)']

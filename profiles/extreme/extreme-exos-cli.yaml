@@ -14,6 +14,7 @@ shell:
   setup: [disable clipaging]
   show: show configuration
   header: '^# Module \S+ configuration'
+  readOnly: [show switch|ports|iproute|iparp|fdb]
 
 dialect:
   separator: ""

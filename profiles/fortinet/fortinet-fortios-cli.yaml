@@ -15,6 +15,7 @@ shell:
   version: get system status
   show: show
   header: '^#config-version='
+  readOnly: [get system status|arp|performance, get system ha status, get system interface physical, get router info|info6]
 
 dialect:
   indent: 4

@@ -23,7 +23,7 @@ shell:
     - { command: show watchfrr, refuse: '^\S+\s+(?:Down|Init|Connecting|Unresponsive)', problem: a daemon is down }
   write: terminal
   # FRR also refuses lines without %, and prints % for some that it accepts. For those, a read decides.
-  errors: ['^% (?:Configuration failed|Command incomplete|Specify remote-as|Create the peer-group first)', '^\w+ is not running$']
+  errors: ['^% (?:Configuration failed|Command incomplete|Specify remote-as|Create the peer-group first)', '^\w+ is not running$', "^Can't execute "]
   # mgmtd may answer a line before it releases that line's lock, so this also happens without another user.
   busy: ['^% command failed, could not lock \w+ DS']
   fillsBlocks: false
@@ -37,6 +37,14 @@ shell:
     - '^Please be aware that removing the password'
     - '^No Path to RP address'
     - '^Static Route to \S+ not installed currently'
+  readOnly:
+    - show running-config $
+    - show daemons|evpn|nexthop-group|segment-routing|pbr
+    - show ip|ipv6 nht|protocol
+    - show ip rip
+    - show ipv6 ospf6|ripng
+  # vtysh passes only the address to ping, which then does not end.
+  ping: { ipv4: 'ping {address}', ipv6: 'ping ipv6 {address}', received: ' transmitted, (\d+) (?:packets )?received', stopAfter: 3.5 }
   save: { command: write memory, success: '\[OK\]|Configuration saved' }
   interfaces:
     command: show interface vrf all

@@ -16,6 +16,9 @@ shell:
   end: return
   # Traps and debugging output on the terminal.
   failures: ['^[#*][A-Z][a-z]{2} +\d+ \d\d:\d\d:\d\d']
+  readOnly:
+    - display version|device|clock|interface|vlan|stp|mac-address|lldp|arp|bgp|ospf|isis|link-aggregation
+    - display ip|ipv6 interface|routing-table
 
 dialect:
   # Global lines are indented too, so only this row shows that a block has ended.

@@ -16,6 +16,9 @@ shell:
   netconfProfile: huawei-vrp
   # Logs and traps on the terminal.
   failures: ['^#?[A-Z][a-z]{2} +\d+ \d{4} \d\d:\d\d:\d\d.* \S+/\d/\w']
+  readOnly:
+    - display version|device|clock|interface|vlan|stp|mac-address|lldp|arp|bgp|ospf|isis|eth-trunk
+    - display ip|ipv6 interface|routing-table
 
 dialect:
   # Some releases indent global lines, so only this row shows that a block has ended.

@@ -18,6 +18,7 @@ shell:
   show: /export
   header: '^# .* by RouterOS '
   failures: ['^#\s*(?:error exporting|interrupted)', '^(?:interrupted|bad command name|expected end of command)']
+  readOnly: [/interface|/log print $, /system resource print $, /ip|/ipv6 address|route|neighbor print $, /ip arp print $]
 
 dialect:
   separator: ""

@@ -21,6 +21,7 @@ shell:
   header: '^config \{$'
   end: "}"
   failures: ['^Server error']
+  readOnly: [show system info|resources, show routing route|summary|fib, show session info, show high-availability state]
 
 dialect:
   indent: 2

@@ -98,7 +98,8 @@ async function connectCli(request: ConnectRequest): Promise<CliConnection> {
     await prepare(shell, request);
     const mechanism = await mechanismOf(shell, rules);
     const warnings = [...refusedSetup(shell), ...(mechanism?.warning === undefined ? [] : [mechanism.warning])];
-    const readOutput = (command: string): Promise<string> => shell.run(command, { timeout: "read" });
+    const readOutput = (command: string, stopAfterSeconds?: number): Promise<string> =>
+      shell.run(command, { timeout: "read", stopAfterSeconds });
     return {
       target,
       address,

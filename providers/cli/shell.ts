@@ -38,6 +38,8 @@ export interface Expectation {
   readonly untilSilent?: (line: string) => boolean;
   /** False if the prompt may be a part of the output, as in a banner. The reply then ends only after a silence. */
   readonly isWhole?: (output: string) => boolean;
+  /** Then Ctrl-C is sent. */
+  readonly stopAfterSeconds?: number | undefined;
 }
 
 export interface ShellOptions extends SessionLimits {
@@ -170,6 +172,8 @@ export class Shell {
       const lastLine = this.#lastRow(expectation);
       this.#fail(timedOut(this, { after: describe(shown), timeout, limitMs, lastLine }));
     }, limitMs);
+    const { stopAfterSeconds: seconds } = expectation;
+    const stop = seconds === undefined ? undefined : setTimeout(() => this.#stream.write("\x03"), seconds * 1000);
     try {
       const reply = await this.#awaitReply(command, expectation);
       this.#lastPrompt = reply.prompt;
@@ -182,6 +186,7 @@ export class Shell {
       throw error;
     } finally {
       clearTimeout(timer);
+      clearTimeout(stop);
     }
   }
 

@@ -11,6 +11,7 @@ import type { ShellDevice } from "./shell-device.ts";
 import { FORWARDING_COMMANDS } from "./show/forwarding.ts";
 import { NEIGHBOR_COMMANDS } from "./show/neighbors.ts";
 import { filtered } from "./show/output-filter.ts";
+import { PING_COMMANDS } from "./show/ping.ts";
 import { ROUTE_COUNT_COMMANDS } from "./show/route-counts.ts";
 import { SWITCHING_COMMANDS } from "./show/switching.ts";
 import { SYSTEM_COMMANDS } from "./show/system.ts";
@@ -23,6 +24,7 @@ const COMMANDS = [
   ...ROUTE_COUNT_COMMANDS,
   ...FORWARDING_COMMANDS,
   ...NEIGHBOR_COMMANDS,
+  ...PING_COMMANDS,
 ];
 const PRIVILEGED = /^(?:configure|write|copy|clear|vtp|show (?:\w+-config|archive|configuration|snmp|vtp password))/u;
 export const MORE = " --More-- ";

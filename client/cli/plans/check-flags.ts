@@ -25,7 +25,7 @@ export interface CheckFlags {
 }
 
 const WITHOUT_ARGUMENT = ["interfaces", "bgp", "state", "resources"] as const;
-const FORMS = `${WITHOUT_ARGUMENT.join(", ")}, interface=NAME, bgp-peer=ADDRESS[@VRF] or bgp-prefixes=PERCENT[@ADDRESS[@VRF]]`;
+const FORMS = `${WITHOUT_ARGUMENT.join(", ")}, interface=NAME, ping=ADDRESS[@VRF], bgp-peer=ADDRESS[@VRF] or bgp-prefixes=PERCENT[@ADDRESS[@VRF]]`;
 
 export const checkFlags = (): readonly Option[] => [
   option("--check <check>", `roll back unless this is up afterwards: ${FORMS}; may be repeated`).argParser(addCheck),
@@ -106,9 +106,9 @@ async function namedCheck(text: string): Promise<CheckSpec> {
 }
 
 function argumentFields(check: string | undefined, text: string | undefined): Readonly<Record<string, unknown>> {
-  if (check !== "bgp-peer" && check !== "bgp-prefixes") return { name: text };
+  if (check !== "ping" && check !== "bgp-peer" && check !== "bgp-prefixes") return { name: text };
   const [, first = "", rest] = /^([^@]*)(?:@(.*))?$/su.exec(text ?? "") ?? [];
-  if (check === "bgp-peer") return { address: first, vrf: rest };
+  if (check !== "bgp-prefixes") return { address: first, vrf: rest };
   const percent = /^\d+%?$/u.test(first) ? Number.parseInt(first, 10) : first;
   return { percent, ...(rest === undefined ? {} : argumentFields("bgp-peer", rest)) };
 }

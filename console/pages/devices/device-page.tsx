@@ -48,7 +48,7 @@ function Device({ device }: { readonly device: DeviceDetail }): ReactNode {
       <div className={view === "ports" || view === "services" ? "stack" : "columns"}>
         <div className="stack">
           {section !== undefined && <Differences device={device} section={section} />}
-          <ViewTabs view={view} />
+          <ViewTabs device={device} view={view} />
           {sync.kind === "drift" && section === undefined && view === "running" && (
             <RecordedDrift device={device} message={sync.message} />
           )}

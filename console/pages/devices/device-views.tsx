@@ -1,4 +1,4 @@
-/** The tabs of a device's page. None of them contacts the device. */
+/** The tabs of a device's page. Only a command on the last one contacts the device. */
 import { type ReactNode, Suspense, lazy, useEffect, useRef } from "react";
 import { Link, useSearchParams } from "react-router";
 import type { DeviceDetail } from "../../../contract/api/devices/views.ts";
@@ -12,10 +12,21 @@ import { RunningConfiguration } from "../running/running-configuration.tsx";
 import { Versions } from "../running/versions.tsx";
 import { ConfigurationTree } from "./configuration-tree.tsx";
 import { DesiredConfiguration } from "./desired-configuration.tsx";
+import { DeviceCommands } from "./device-commands.tsx";
 import { DeviceLinks } from "./device-links.tsx";
 import { DeviceServices } from "./device-services.tsx";
 
-const VIEWS = ["running", "ports", "links", "services", "desired", "versions", "compare", "owners"] as const;
+const VIEWS = [
+  "running",
+  "ports",
+  "links",
+  "services",
+  "desired",
+  "versions",
+  "compare",
+  "owners",
+  "commands",
+] as const;
 type View = (typeof VIEWS)[number];
 
 const LABELS = {
@@ -27,6 +38,7 @@ const LABELS = {
   versions: "Versions",
   compare: "Compare",
   owners: "Owners",
+  commands: "Commands",
 };
 const HISTORY_VIEWS = { running: RunningConfiguration, versions: Versions, compare: Comparison };
 
@@ -46,7 +58,7 @@ export function useView(): View {
   return VIEWS.find((view) => view === search.get("view")) ?? (search.has("path") ? "owners" : "running");
 }
 
-export function ViewTabs({ view }: { readonly view: View }): ReactNode {
+export function ViewTabs({ device, view }: { readonly device: DeviceDetail; readonly view: View }): ReactNode {
   const tab = useRef<HTMLAnchorElement>(null);
   const previous = useRef(view);
   // A link from one view to another disappears with the first. The keyboard continues at the new view's tab.
@@ -56,7 +68,7 @@ export function ViewTabs({ view }: { readonly view: View }): ReactNode {
   }, [view]);
   return (
     <nav className="tabs" aria-label="Configuration">
-      {VIEWS.map((each) => (
+      {VIEWS.filter((each) => each !== "commands" || device.provider === "cli").map((each) => (
         <Link key={each} to={`?view=${each}`} {...(each === view && { ref: tab, "aria-current": "page" })}>
           {LABELS[each]}
         </Link>
@@ -73,6 +85,7 @@ export function ViewContent({ device, view }: { readonly device: DeviceDetail; r
         <PortsTab device={device} />
       </Suspense>
     );
+  if (view === "commands") return <DeviceCommands device={device} />;
   if (view === "links") return <DeviceLinks device={device.name} />;
   if (view === "services") return <DeviceServices device={device} />;
   if (view === "desired") return <DesiredConfiguration device={device} />;

@@ -210,6 +210,12 @@ export type StateRequest = Output<typeof stateRequest>;
 
 export const snapshotRequest = z.strictObject({ devices: deviceSelection });
 
+export const execRequest = z.strictObject({
+  devices: z.array(text).min(1).describe("Names, ids or selectors."),
+  command: text.max(250).describe("A command that the profile lists in `shell.readOnly`, or `ping ADDRESS`."),
+});
+export type ExecRequest = Output<typeof execRequest>;
+
 export const watchRequest = z.strictObject({
   name: name.default("default"),
   devices: z.array(text).default([]),

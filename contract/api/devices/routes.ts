@@ -3,6 +3,7 @@ import { startedRun, startedSubmission, waitQuery } from "../common.ts";
 import type { RouteTable } from "../route.ts";
 import { deviceRun } from "../system/runs.ts";
 import * as requests from "./requests.ts";
+import { answerView } from "./run-results.ts";
 import * as views from "./views.ts";
 import { driftWatchStatus, watchView } from "./watches.ts";
 import { stateDiff, stateSnapshot } from "../../../plan/state/state-schema.ts";
@@ -163,6 +164,16 @@ export const deviceRoutes = {
     query: waitQuery.extend({ from: z.string().min(1), to: z.string().min(1) }),
     reply: stateDiff,
   },
+  // Not for agents: an answer's secrets are found by their look, and its text is written by whoever can reach the device.
+  "POST /v1/execs": {
+    role: "operator",
+    scope: "devices",
+    summary: "Run a read-only command or a ping on CLI devices",
+    body: requests.execRequest,
+    status: 202,
+    reply: startedRun,
+  },
+  "GET /v1/answers/:answer": { role: "viewer", summary: "Get an answer to a read-only command", reply: answerView },
   "GET /v1/runs/:kind/:id": {
     role: "viewer",
     summary: "Get the state of a run",

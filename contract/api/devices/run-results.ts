@@ -97,6 +97,27 @@ const deviceState = z
   .meta({ id: "OperationalState" });
 export type DeviceStateView = Output<typeof deviceState>;
 
+export const answerView = z
+  .object({
+    text: z.string().describe("The device's output, without secrets. It may contain control characters."),
+    omittedLines: z.int().optional().describe("The lines at its end that exceed the limit."),
+    noReply: z.literal(true).optional().describe("It is the output of a ping that got no reply."),
+  })
+  .meta({ id: "Answer" });
+export type AnswerView = Output<typeof answerView>;
+
+const execResult = z
+  .object({
+    answers: z.array(
+      z.object({
+        answer: z.string().describe("The digest for GET /v1/answers/{answer}."),
+        devices: strings.describe("The names of the devices that gave this answer."),
+      }),
+    ),
+    failures: z.array(failure.extend({ name: z.string() })),
+  })
+  .meta({ id: "ExecResult" });
+
 /** By the kind of run, which is the first part of its id. */
 export const runResults = {
   device: z.object({ device: deviceReference, modules: z.int(), profile: z.string() }).meta({ id: "ContactResult" }),
@@ -118,6 +139,7 @@ export const runResults = {
   pull: z.object({ files: z.string().describe("The digest for GET /v1/pulls/{files}.") }).meta({ id: "PullResult" }),
   drift: z.object({ outcomes: z.array(driftOutcome) }).meta({ id: "DriftResult" }),
   state: z.object({ devices: z.array(deviceState) }).meta({ id: "StateResult" }),
+  exec: execResult,
 };
 export type RunKind = keyof typeof runResults;
 export type RunResult<Kind extends RunKind> = Output<(typeof runResults)[Kind]>;

@@ -30,6 +30,7 @@ export const deviceRun = z
     completedRun("pull", "CompletedPull"),
     completedRun("drift", "CompletedDriftCheck"),
     completedRun("state", "CompletedStateRead"),
+    completedRun("exec", "CompletedExec"),
   ])
   .meta({ id: "Run" });
 export type DeviceRun = Output<typeof deviceRun>;

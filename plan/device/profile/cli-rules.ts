@@ -6,6 +6,7 @@ import { isRegExp } from "../../../codec/cli/grammar/word-types.ts";
 import { CliTextError, MAX_DEPTH } from "../../../codec/cli/split-lines.ts";
 import type { DeviceQuirks } from "../device-quirks.ts";
 import { cliAccess } from "./cli-access.ts";
+import { cliPing, cliReadOnly } from "./cli-exec.ts";
 import { cliExtraReads } from "./cli-extra-reads.ts";
 import { cliHiddenState } from "./cli-hidden-state.ts";
 import { cliPolicy } from "./cli-policy.ts";
@@ -173,6 +174,8 @@ export const cliRules = z.object({
       bgp: statusRule.exactOptional().describe("Prints the status of BGP sessions."),
       tables: cliTables,
       prefixes: cliPrefixes.exactOptional().describe("Lists the routes and BGP prefixes that the tables count."),
+      readOnly: cliReadOnly,
+      ping: cliPing.exactOptional().describe("Pings from the device, for tenure exec and the ping check."),
       access: cliAccess.exactOptional().describe("Finds the lines that carry Tenure's session."),
     })
     .exactOptional()

@@ -1,6 +1,7 @@
 /** The base of every profile: a device that follows the RFCs and uses IETF or OpenConfig models. */
 import type { DeviceProfile } from "../device-profile.ts";
 import { noQuirks } from "../device-quirks.ts";
+import { USUAL_READ_ONLY } from "./cli-exec.ts";
 import type { ErrorRule } from "./error-rules.ts";
 import { GUESSED_SECRETS, GUESSED_VALUES, MARKED_SECRETS, type SecretRule } from "../secrets/secret-rule.ts";
 
@@ -77,6 +78,7 @@ const GENERIC_CLI: Partial<DeviceProfile> = {
     ],
     version: "show version",
     show: "show running-config",
+    readOnly: USUAL_READ_ONLY,
     errors: [
       String.raw`^(?:% ?)?(?:Invalid (?:input|command)|(?:Unknown|Unrecognized|Incomplete|Ambiguous) command|[Ss]yntax error)`,
       String.raw`^(?:% ?)?(?:Error(?:\[\d+\])?:|ERROR:|Command rejected|Failed to commit)|^.{0,20}uthorization (?:failed|denied)`,

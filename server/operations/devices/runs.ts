@@ -17,6 +17,7 @@ import { findDevices } from "../../inventory/devices/find-device.ts";
 import { readProgress } from "../../inventory/devices/import/read-progress.ts";
 import { stateReport } from "../../inventory/devices/state-report.ts";
 import { notedProgress } from "../../base/run-progress.ts";
+import { execResult } from "./exec.ts";
 
 export async function startImport(
   { store, temporal }: RequestContext,
@@ -100,7 +101,9 @@ export async function getRun(
     retrying: await temporal.retrying(run),
     waitsFor: await lockWait(store, run),
     progress:
-      kind === "discovery" || kind === "pull" ? notedProgress(context, id) : await readProgress(temporal, kind, id),
+      kind === "discovery" || kind === "pull"
+        ? notedProgress(context, id)
+        : await readProgress(temporal, kind === "exec" ? "state" : kind, id),
   };
 }
 
@@ -110,6 +113,7 @@ function isRunKind(kind: string): kind is RunKind {
 
 async function resultOf(store: GraphStore, kind: RunKind, result: unknown): Promise<unknown> {
   if (kind === "state") return stateReport(store, result as ReadStateResult);
+  if (kind === "exec") return execResult(store, result as ReadStateResult);
   if (kind !== "import" && kind !== "drift" && kind !== "discovery") return result;
   return { outcomes: await loadList(store, (result as ListedOutcomes<unknown>).outcomes) };
 }

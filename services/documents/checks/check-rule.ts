@@ -7,8 +7,9 @@ const template = z.string().min(1).optional();
 export const checkRuleShape = {
   check: z.enum(CHECK_NAMES),
   name: template.describe("interface: its name."),
-  address: template.describe("bgp-peer, bgp-prefixes: its address."),
-  vrf: template.describe("bgp-peer, bgp-prefixes: its VRF."),
+  address: template.describe("bgp-peer, bgp-prefixes, ping: its address."),
+  vrf: template.describe("bgp-peer, bgp-prefixes, ping: its VRF."),
+  source: template.describe("ping: an address of the device."),
   percent: z
     .union([z.number(), z.string()])
     .optional()

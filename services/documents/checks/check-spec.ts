@@ -86,7 +86,19 @@ export const checkTimingSchema = z
   .describe("The times of the default state check. With `hold`, it does not wait for evidence.");
 
 /** Those that a service may state. */
-export const CHECK_NAMES = ["interfaces", "bgp", "resources", "interface", "bgp-peer", "bgp-prefixes", "path"] as const;
+export const CHECK_NAMES = [
+  "interfaces",
+  "bgp",
+  "resources",
+  "interface",
+  "bgp-peer",
+  "bgp-prefixes",
+  "ping",
+  "path",
+] as const;
+
+/** For a ping: one word that starts no option, filter or comment. */
+export const VRF_NAME = /^\w[\w.:-]{0,63}$/u;
 
 export const checkSpecSchema = z.discriminatedUnion(
   "check",
@@ -116,6 +128,13 @@ export const checkSpecSchema = z.discriminatedUnion(
       })
       .refine((spec) => spec.vrf === undefined || spec.address !== undefined, "vrf needs an address")
       .refine((spec) => spec.except === undefined || spec.address === undefined, "give either address or except"),
+    z.strictObject({
+      check: z.literal("ping"),
+      address,
+      vrf: z.string().regex(VRF_NAME, "expected the name of a VRF").exactOptional(),
+      source: address.exactOptional().describe("An address of the device."),
+      ...common,
+    }),
     z.strictObject({ check: z.literal("path"), path: text(1000), condition, ...common }),
     z.strictObject({
       check: z.literal("state"),

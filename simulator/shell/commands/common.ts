@@ -21,6 +21,7 @@ show ipv6 route [vrf W] [P|summary]
 show [ip] arp [vrf W] [A]
 show mac address-table [address W]
 show interfaces [I]
+ping [vrf W] A [source A] [repeat 1..100]
 @ config
 banner (motd|login|exec|incoming) {T}
 @ vlan

@@ -112,6 +112,7 @@ const AT_SITE: Readonly<Record<string, (site: string, lab: ScopedLab) => Request
   "POST /v1/drift-checks": naming("/v1/drift-checks"),
   "POST /v1/state-reads": naming("/v1/state-reads"),
   "POST /v1/state-snapshots": naming("/v1/state-snapshots"),
+  "POST /v1/execs": naming("/v1/execs", { command: "show version" }),
   "POST /v1/drift-watches": (site) => naming("/v1/drift-watches", { name: site })(site),
   "DELETE /v1/drift-watches/:name": (site) => [`/v1/drift-watches/${site}`],
   "POST /v1/edits": naming("/v1/edits", { edit: EDIT, mode: "plan" }),
@@ -185,8 +186,8 @@ test("a scoped role works on its own site, on no other, and on no route without 
         continue;
       }
       // No workflow runs here, so a decision that passes authorization ends in a conflict.
-      // No device was read either, so there is no version to restore and no port to edit.
-      const admitted = /\/(?:restore|ports)$/u.test(route.name) ? [400] : [200, 202, 409];
+      // No device was read either, so there is no version to restore and no port to edit. None has a CLI.
+      const admitted = /\/(?:restore|ports|execs)$/u.test(route.name) ? [400] : [200, 202, 409];
       expect.soft(admitted, `${what} ${inside.message}`).toContain(inside.status);
       expect.soft(outside.status, what).toBe(403);
       expect.soft(outside.message, what).toMatch(new RegExp(`has ${role} on site=ams, .*(fra1|site=fra)`));

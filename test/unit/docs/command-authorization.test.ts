@@ -10,7 +10,7 @@ const PROFILES = ["cisco-ios-cli", "arista-eos-cli", "cisco-nxos-cli", "cisco-io
 
 async function sectionOf(name) {
   const { shell, dialect } = await loadProfile(name);
-  const { guards, interfaces, bgp, tables, prefixes, ...others } = shell;
+  const { guards, interfaces, bgp, tables, prefixes, readOnly, ping, ...others } = shell;
   const { reads, ...syntax } = dialect;
   const { probe, exec, ...session } = shell.write === undefined ? {} : sessionCommands(shell.write, shell);
   const login = [...shell.setup, shell.enable && "enable", probe];
@@ -19,6 +19,8 @@ async function sectionOf(name) {
     Writing: [...Object.values(session), shell.write !== "eos-session" && exec, ...commandsIn([others, syntax])],
     "Health checks": commandsIn([interfaces, bgp]),
     "State before and after": tables ? commandsIn([interfaces, bgp, tables, prefixes]) : [],
+    Ping: commandsIn(ping),
+    "tenure exec": readOnly,
   };
   const blocks = Object.entries(purposes).flatMap(([purpose, all]) => {
     const commands = [...new Set(all.filter(Boolean))];
