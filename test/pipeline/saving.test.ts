@@ -147,21 +147,21 @@ describe("a change whose save fails", () => {
     });
   });
 
-  test("is cancelled once an import from a new release drops it", async () => {
-    const { plan } = await lostInReboot("released");
+  test.for([
+    ["drops it", "released", "2026-02-01", "mtu", "no longer"],
+    ["cannot express it", "renamed", "2026-03-01", "frame-size", "do not show whether it kept the change"],
+  ])("is cancelled once an import from a new release %s", async ([, name, revision, leaf, reason]) => {
+    const { plan } = await lostInReboot(name);
     const modules = exampleModules().map((each) => ({
       ...each,
-      text: each.text.replace("revision 2026-01-01", "revision 2026-02-01"),
+      text: each.text.replace("revision 2026-01-01", `revision ${revision}`).replaceAll(/\bmtu\b/gu, leaf),
     }));
-    const { port, fingerprint } = await site.start("released", {
-      ...WITH_STARTUP,
-      modules,
-      initialConfigXml: TWO_PORTS,
-    });
-    await tenure("device", "set", "released", "--address", `127.0.0.1:${port}`, "--host-key", fingerprint);
-    expect(await tenure("import", "released", "--overwrite-desired")).toMatchObject({ code: 0 });
-    expect(await tenure("device", "save", "released")).toMatchObject({ code: 0 });
-    expect(await changeOf(plan)).toMatchObject({ status: "cancelled", reason: expect.stringContaining("no longer") });
+    const initialConfigXml = TWO_PORTS.replaceAll("mtu>", `${leaf}>`);
+    const { port, fingerprint } = await site.start(name, { ...WITH_STARTUP, modules, initialConfigXml });
+    await tenure("device", "set", name, "--address", `127.0.0.1:${port}`, "--host-key", fingerprint);
+    expect(await tenure("import", name, "--overwrite-desired")).toMatchObject({ code: 0 });
+    expect(await tenure("device", "save", name)).toMatchObject({ code: 0 });
+    expect(await changeOf(plan)).toMatchObject({ status: "cancelled", reason: expect.stringContaining(reason) });
   });
 
   test("in a step of a procedure is announced as applied only after the save", async () => {
@@ -423,16 +423,15 @@ test("a change needs attention while a device that ignored its confirm lacks it"
   expect(await statuses()).toEqual(["applied", "applied", "applied"]);
 });
 
-test("a device is read after the timer of a change that can affect traffic, and not after an inert one", async () => {
+test("a device is read after the timer of a change without a check, and the others are not", async () => {
   const own = await startSite({ config: { drift: { every: "24h" } } });
   onTestFinished(() => own.stop());
-  const [inert, checked] = await own.imported(["inert", "checked"]);
-  const run = async (...argv) => JSON.parse((await runInProcess([...argv, "--json"], { TENURE_HOME: own.folder })).out);
-  await own.apply(await run("set", "inert", mtuPath().replace(/mtu$/u, "description"), "uplink"));
-  const { plan } = await own.apply(await run("set", "checked", mtuPath(), "9000"));
-  checked.edit(`<interfaces xmlns="urn:tenure:demo:interfaces"><interface><name>eth0</name>
+  const [idle, changed] = await own.imported(["idle", "changed"]);
+  const argv = ["set", "changed", mtuPath(), "9000", "--no-check", "--json"];
+  const { plan } = await own.apply(JSON.parse((await runInProcess(argv, { TENURE_HOME: own.folder })).out));
+  changed.edit(`<interfaces xmlns="urn:tenure:demo:interfaces"><interface><name>eth0</name>
     <mtu xmlns:nc="urn:ietf:params:xml:ns:netconf:base:1.0" nc:operation="delete"/></interface></interfaces>`);
-  inert.clearRpcs();
+  idle.clearRpcs();
 
   const ROUND_MS = 2 * 3_600_000;
   const realNow = performance.now.bind(performance);
@@ -443,5 +442,5 @@ test("a device is read after the timer of a change that can affect traffic, and 
     shiftClock(0);
   });
   await own.planWhen(plan, ({ change }) => change.status === "needs-attention");
-  expect(inert.rpcs()).toEqual([]);
+  expect(idle.rpcs()).toEqual([]);
 });

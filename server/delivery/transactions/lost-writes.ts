@@ -31,6 +31,7 @@ const ROLLED_BACK = "since its confirm, perhaps to its rollback timer";
 const NEVER_SAVED = "before it was saved, perhaps in a reboot";
 const NOT_KEPT = "did not keep it, and desired state no longer has it";
 const UNDONE = "and desired state no longer have it";
+const NOT_COMPARABLE = "changed its modules before it was saved, and they do not show whether it kept the change";
 
 export interface DeviceRead {
   readonly device: string;
@@ -41,8 +42,8 @@ export interface DeviceRead {
 }
 
 interface Holding {
-  /** `lost`: desired state still has what the device lacks. `dropped`: neither has it. */
-  readonly kind: "held" | "lost" | "dropped";
+  /** `lost`: desired state still has what the device lacks. `dropped`: neither has it. `unknown`: new modules hide it. */
+  readonly kind: "held" | "lost" | "dropped" | "unknown";
   /** The device is as before the change. */
   readonly isPrevious: boolean;
 }
@@ -55,6 +56,7 @@ export async function reviewWrites(context: ServerContext, read: DeviceRead): Pr
   for (const plan of new Set([...lost, ...(await plansWithFact(store, "Unsaved", device))])) {
     const holding = await unlessPruned(holdingOf(context, plan, read));
     if (holding?.kind === "lost") await recordLoss(context, plan, device, NEVER_SAVED);
+    else if (holding?.kind === "unknown") await recordDrop(context, plan, device, NOT_COMPARABLE);
     else if (holding?.kind === "dropped") {
       // A later change may replace an unsaved one, and a procedure undoes its temporary steps.
       const isUndone = holding.isPrevious && (await store.plan(plan))?.plan.step === undefined;
@@ -81,10 +83,7 @@ export async function findRollbacks(context: ServerContext, read: DeviceRead): P
   }
 }
 
-/**
- * By device id, the end of the last rollback timer that has ended since `since`. Only for changes that have a check:
- * the others cannot affect traffic, and wait for the device's next read.
- */
+/** By device id, the end of the last rollback timer that has ended since `since`. */
 export async function timersToCheck(
   { store, timing }: Pick<ServerContext, "store" | "timing">,
   since: number,
@@ -93,13 +92,9 @@ export async function timersToCheck(
   for (const { plan, end } of await endedTimers(store, timing, since))
     for (const device of await appliedDevices(store, plan)) {
       const own = ends.has(device) ? undefined : await unlessPruned(sectionFor(store, plan, device));
-      if (own !== undefined && hasTimer(own) && isChecked(own.section)) ends.set(device, end);
+      if (own !== undefined && hasTimer(own)) ends.set(device, end);
     }
   return ends;
-}
-
-function isChecked({ state, checks }: PlanSection): boolean {
-  return (state ?? checks) !== undefined;
 }
 
 function hasTimer({ section, options }: DeviceSection): boolean {
@@ -169,7 +164,8 @@ async function dropByItems(
 ): Promise<Holding | undefined> {
   const schema = await context.schemaOf(observed.moduleSet);
   // The new modules may show the change at other paths.
-  if (operationsFromDocuments(schema, section.operations).kind === "error") return undefined;
+  if (operationsFromDocuments(schema, section.operations).kind === "error")
+    return { kind: "unknown", isPrevious: false };
   const base = await loadSectionBase(context.read, await context.schemaOf(section.moduleSet), section);
   const before = itemsByPath(base.planned);
   const after = itemsByPath(base.expected);
