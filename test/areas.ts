@@ -357,7 +357,7 @@ export const AREAS: readonly Area[] = [
     tests: [
       ...tests(
         "pipeline",
-        "credentials device-lists device-test export inventory literal-secrets missing-key next-credentials running-history",
+        "credentials device-lists device-test export guessed-secrets inventory literal-secrets missing-key next-credentials running-history",
       ),
       ...tests("pipeline", "equal-devices fingerprints periodic-checks planning-windows"),
       ...tests("peers", "vault"),

@@ -1,5 +1,5 @@
 import type { FastifyInstance } from "fastify";
-import { recordAcceptedGuess } from "../../server/integrations/agents/guessed-secrets.ts";
+import { limitedReader, recordAcceptedGuess } from "../../server/integrations/agents/guessed-secrets.ts";
 import { expectedText, exportedDevices } from "../../server/operations/export/exported-texts.ts";
 import { findRecorded } from "../../server/inventory/running/versions.ts";
 import type { ServerContext } from "../../server/inventory/server-context.ts";
@@ -13,7 +13,8 @@ export function addExportRoutes(app: FastifyInstance, context: ServerContext): v
   route(app, "POST /v1/devices/:device/accept-guessed-secrets", async ({ params, request, actor }) => {
     const { id, name } = await findRecorded(store, params.device);
     await auditBeforeReply(request, store.audit, { subject: name });
-    await recordAcceptedGuess(store, id, actor);
+    // A viewer gets here if the guess is accepted already, or the device was never read.
+    if (limitedReader(request.caller) === undefined) await recordAcceptedGuess(store, id, actor);
     return { actor };
   });
 }

@@ -1,10 +1,12 @@
-/** Keeps the configuration of devices whose secrets are only guessed from agents. */
+/** Keeps the configuration of devices whose secrets are only guessed from agents and viewers. */
 import type { FastifyInstance } from "fastify";
 import { z } from "zod";
 import { readInput } from "../../server/base/read-input.ts";
 import {
   type NamedSubject,
+  limitedReader,
   requireAcceptedEverywhere,
+  requireAcceptedIn,
   requireAcceptedSelection,
   requireAcceptedSubject,
 } from "../../server/integrations/agents/guessed-secrets.ts";
@@ -24,20 +26,32 @@ const UNSELECTED_ROUTES: ReadonlySet<string> = new Set([
   "/v1/submissions/:submission/review",
 ]);
 
+/** They quote no configuration, and the console needs them to show a viewer the device. */
+const STATUS_ROUTES = /^\/v1\/devices\/:device(?:\/running\/versions)?$/u;
+
 const selection = z.object({
   devices: z.string().optional(),
   selector: z.string().optional(),
   revision: z.number().optional(),
   at: z.string().optional(),
+  detail: z.unknown().optional(),
 });
 
 export function guardGuessedSecrets(app: FastifyInstance, context: ServerContext): void {
   app.addHook("preHandler", async ({ caller, params, query, routeOptions: { url = "", config } }) => {
-    if (caller?.agent === undefined) return;
-    await requireAcceptedSubject(context, params as NamedSubject);
-    if (UNSELECTED_ROUTES.has(url)) await requireAcceptedEverywhere(context);
+    const reader = limitedReader(caller);
+    if (reader === undefined || (reader === "a viewer" && STATUS_ROUTES.test(url))) return;
+    await requireAcceptedSubject(context, reader, params as NamedSubject);
+    if (reader === "an agent" && UNSELECTED_ROUTES.has(url)) await requireAcceptedEverywhere(context, reader);
     if (config.declaration?.query === undefined || !FLEET_ROUTES.test(url)) return;
-    const { devices, selector, ...at } = selection.parse(readInput(config.declaration.query, query, "query"));
-    await requireAcceptedSelection(context, devices ?? selector, at);
+    const { devices, selector, detail, ...at } = selection.parse(readInput(config.declaration.query, query, "query"));
+    if (reader === "a viewer" && url === "/v1/compliance" && detail === "counts") return;
+    await requireAcceptedSelection(context, reader, devices ?? selector, at);
+  });
+  // The CLI and the console call these routes for other devices too, so a viewer's reply decides.
+  app.addHook("onSend", async ({ caller, routeOptions: { url = "" } }, { statusCode }, payload) => {
+    if (statusCode < 400 && UNSELECTED_ROUTES.has(url) && limitedReader(caller) === "a viewer")
+      await requireAcceptedIn(context, "a viewer", String(payload));
+    return payload;
   });
 }

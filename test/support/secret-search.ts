@@ -102,6 +102,8 @@ async function backUp(api: RawApi): Promise<string> {
 
 /** Of each route that a viewer may read, so that a new one is covered too. An error is a reply like any other. */
 async function viewersReplies(address: string, api: RawApi): Promise<readonly (readonly [string, string])[]> {
+  for (const { name, provider } of await api.get<{ name: string; provider?: string }[]>("/devices"))
+    if (provider === "cli") await api.post(`/devices/${encodeURIComponent(name)}/accept-guessed-secrets`);
   await api.post("/users", { name: "onlooker", roles: ["viewer"] });
   const { token } = await api.post<{ token: string }>("/tokens", { user: "onlooker" });
   const replies: (readonly [string, string])[] = [];

@@ -15,7 +15,7 @@ export const exportRoutes = {
   },
   "POST /v1/devices/:device/accept-guessed-secrets": {
     role: "viewer",
-    summary: "Accept that the secrets of a device are only guessed, for an export and for agents",
+    summary: "Accept that the secrets of a device are only guessed, for an export, viewers and agents",
     reply: z.object({ actor: z.string().describe("The caller's name in the audit log.") }),
   },
 } as const satisfies RouteTable;

@@ -1,11 +1,11 @@
-/** An agent reads a device whose secrets are only guessed once a person has accepted the guess, as for an export. */
+/** Agents and viewers read a device whose secrets are only guessed once somebody else has accepted the guess. */
 import type { RevisionQuery } from "../../../contract/api/history/requests.ts";
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import type { ConditionEntry } from "../../../graph/journal/record.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { guessesSecrets } from "../../../plan/device/secrets/guessed-secrets.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
-import { forbidden } from "../../base/identity/caller.ts";
+import { type Caller, forbidden, isUser } from "../../base/identity/caller.ts";
 import { UnknownProfileError } from "../../base/profile-of.ts";
 import { keptContents } from "../../base/stored/stored-plan.ts";
 import { fleetAt } from "../../intent/queries/fleet-at.ts";
@@ -14,6 +14,17 @@ import type { ServerContext } from "../../inventory/server-context.ts";
 
 /** It has a condition for each accepted device, whose type is the device's id. No service can have this name. */
 const ACCEPTED: ConditionEntry["subject"] = { kind: "service", name: "secrets/accepted-guesses" };
+
+/** As a refusal names them. */
+export type LimitedReader = "an agent" | "a viewer";
+
+/** Undefined for a caller who may check the guess, and accept it. */
+export function limitedReader(caller: Caller | undefined): LimitedReader | undefined {
+  if (caller === undefined) return undefined;
+  if (caller.agent !== undefined) return "an agent";
+  const onlyViews = caller.roles.every((role) => role === "viewer") && (caller.scopedRoles ?? []).length === 0;
+  return isUser(caller) && onlyViews ? "a viewer" : undefined;
+}
 
 export async function recordAcceptedGuess(store: GraphStore, device: string, actor: string): Promise<void> {
   // An export may save what is left after a loss, but must not write to the journal then.
@@ -37,32 +48,48 @@ export interface NamedSubject {
 }
 
 /** Error: 403. */
-export async function requireAcceptedSubject(context: ServerContext, { device, plan }: NamedSubject): Promise<void> {
+export async function requireAcceptedSubject(
+  context: ServerContext,
+  reader: LimitedReader,
+  { device, plan }: NamedSubject,
+): Promise<void> {
   const { store } = context;
-  if (device !== undefined) await requireAccepted(context, [await findRecorded(store, device)]);
+  if (device !== undefined) await requireAccepted(context, reader, [await findRecorded(store, device)]);
   if (plan === undefined) return;
   const contents = await keptContents(store, (await store.plan(plan))?.plan.contents);
   const ids = new Set(contents?.sections.map((section) => section.device));
   const devices = (await store.everyDevice()).filter(({ id }) => ids.has(id));
-  await requireAccepted(context, devices);
+  await requireAccepted(context, reader, devices);
 }
 
 /** Errors: 403; those of `fleetAt`. */
 export async function requireAcceptedSelection(
   context: ServerContext,
+  reader: LimitedReader,
   selector: string | undefined,
   at: RevisionQuery,
 ): Promise<void> {
   const devices = (await fleetAt(context, selector, at)).devices.map(({ record }) => record);
-  await requireAccepted(context, devices);
+  await requireAccepted(context, reader, devices);
 }
 
 /** Error: 403. */
-export async function requireAcceptedEverywhere(context: ServerContext): Promise<void> {
-  await requireAccepted(context, await context.store.everyDevice());
+export async function requireAcceptedEverywhere(context: ServerContext, reader: LimitedReader): Promise<void> {
+  await requireAccepted(context, reader, await context.store.everyDevice());
 }
 
-async function requireAccepted(context: ServerContext, devices: readonly DeviceRecord[]): Promise<void> {
+/** For the devices whose id or name is in a reply. Error: 403. */
+export async function requireAcceptedIn(context: ServerContext, reader: LimitedReader, reply: string): Promise<void> {
+  const guessed = (await context.store.everyDevice()).filter((each) => mayMissSecrets(context, each));
+  const named = guessed.filter(({ id, name }) => reply.includes(id) || reply.includes(JSON.stringify(name)));
+  await requireAccepted(context, reader, named);
+}
+
+async function requireAccepted(
+  context: ServerContext,
+  reader: LimitedReader,
+  devices: readonly DeviceRecord[],
+): Promise<void> {
   const { store } = context;
   const names: string[] = [];
   for (const device of devices.filter((each) => mayMissSecrets(context, each))) {
@@ -72,8 +99,8 @@ async function requireAccepted(context: ServerContext, devices: readonly DeviceR
   const [first] = names;
   if (first === undefined) return;
   throw forbidden(
-    `an agent cannot read ${namesText(names)}: Tenure only guesses the secrets there, and nobody has accepted the guess`,
-    `select other devices, or ask a person to check tenure show ${first} --running, and then to run: ` +
+    `${reader} cannot read ${namesText(names)}: Tenure only guesses the secrets there, and nobody has accepted the guess`,
+    `select other devices, or ask an operator to check tenure show ${first} --running, and then to run: ` +
       `tenure export NEW_DIRECTORY --running --devices ${first} --accept-guessed-secrets ${first}`,
   );
 }
