@@ -8,6 +8,7 @@ import type { DataSchemaNode, Schema } from "../model/schema.ts";
 import { type Children, type DataTree, findNode, hasChildren, pathText, segmentOf } from "../model/tree.ts";
 import type { Value } from "../model/value.ts";
 import { typedefCanonicaliser } from "../model/values/canonical-address.ts";
+import { isLoopbackAddress } from "../model/values/address-bits.ts";
 import { leafInstances } from "./order/leaf-instances.ts";
 import { schemaAlong } from "./schema-along.ts";
 import { SchemaReferences, type SoftReference, type ValueSchema } from "./order/schema-references.ts";
@@ -24,6 +25,14 @@ export interface ManagementAccess {
   readonly user: string;
   /** No rollback timer would end a lock-out, so routing sessions and control-plane filters count too. */
   readonly lacksTimer?: boolean | undefined;
+}
+
+/**
+ * A loopback address leads to the worker's own host, as with a simulator, or into a tunnel. The device at the end of a
+ * tunnel needs a user or a management service in its configuration, so one that `showsLogins` counts as behind NAT.
+ */
+export function isOnOwnHost({ address }: ManagementAccess, showsLogins: () => boolean): boolean {
+  return isLoopbackAddress(address) && !showsLogins();
 }
 
 export interface ManagementHints {

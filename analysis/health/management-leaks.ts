@@ -5,7 +5,7 @@
 import { itemsOf } from "../../codec/items.ts";
 import type { Item } from "../../model/item.ts";
 import { formatInstancePath, innermostOwner } from "../../model/path.ts";
-import { pathText } from "../../model/tree.ts";
+import { type DataTree, pathText } from "../../model/tree.ts";
 import { prefixContains } from "../../model/values/address-bits.ts";
 import { canonicalPrefix } from "../../model/values/canonical-address.ts";
 import type { RoutingChange, Session } from "../../plan/filters/filter-change.ts";
@@ -14,7 +14,9 @@ import { sessionKey } from "../../plan/state/totals.ts";
 import { ConfigChange } from "../../resources/effects/config-change.ts";
 import { ipVersionOf, splitPrefix } from "../../resources/kinds/fields.ts";
 import { familyFor } from "../../services/resources/device-family.ts";
+import { blocksOf } from "../links/config-lines.ts";
 import type { PortFacts } from "../links/facts.ts";
+import { familyOf, vrfOf } from "../links/line-peers.ts";
 import { readFacts } from "../links/read-facts.ts";
 import { sessionOf } from "./change-reach.ts";
 import type { PlannedChange } from "./plan-checks.ts";
@@ -65,7 +67,8 @@ function managementSubnet(ports: readonly PortFacts[], stated: unknown): Subnet 
 
 function redistributesConnected({ schema, profile, before, after }: PlannedChange, subnet: Subnet): boolean {
   const family = familyFor(schema, profile);
-  const processes = family === undefined ? [] : [...new ConfigChange(family, before, after).of("BGP").after.values()];
+  if (family?.kinds.BGP === undefined) return hasRedistributingLine(after, subnet);
+  const processes = [...new ConfigChange(family, before, after).of("BGP").after.values()];
   const process = processes.find(({ vrf }) => vrf === subnet.vrf);
   if (process === undefined) return false;
   // The node of the default VRF may contain those of the others.
@@ -80,6 +83,16 @@ function redistributesConnected({ schema, profile, before, after }: PlannedChang
   const isUnread = process.unreadFields?.["redistribute"] !== undefined;
   const isRedistributed = process.spec?.redistribute.includes("connected") === true || (isUnread && own.length > 0);
   return isRedistributed && !own.some(limitsRedistribution);
+}
+
+/** IOS and EOS. A line outside the address families counts only for IPv4. */
+function hasRedistributingLine(tree: DataTree, { prefix, vrf = "" }: Subnet): boolean {
+  const lines = blocksOf(tree)
+    .filter(({ header }) => header.startsWith("router bgp "))
+    .flatMap((router) => router.lines)
+    .filter((line) => /^redistribute connected\b/u.test(line.text))
+    .filter((line) => vrfOf(line) === vrf && familyOf(line) === ipVersionOf(prefix));
+  return lines.length > 0 && !lines.some(({ text }) => / (?:route-map|rcf) /u.test(text));
 }
 
 /** Such a policy is not evaluated, so it may withhold the subnet. */

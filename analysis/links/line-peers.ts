@@ -125,11 +125,11 @@ function familiesOf(router: ConfigBlock, peer: ConfigBlock): readonly string[] {
   return [...isActive].flatMap(([family, active]) => (active ? family : []));
 }
 
-function vrfOf({ within }: ConfigLine): string {
+export function vrfOf({ within }: ConfigLine): string {
   return within.map((header) => /(?:^| )vrf (\S+)$/u.exec(header)?.[1]).find(Boolean) ?? "";
 }
 
-function familyOf({ within }: ConfigLine): string {
+export function familyOf({ within }: ConfigLine): string {
   const header = within.find((each) => each.startsWith("address-family ")) ?? "ipv4";
   const name = header.replaceAll(/^address-family | unicast| vrf \S+$/gu, "");
   return FAMILY_NAMES[name] ?? name;

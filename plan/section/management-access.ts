@@ -12,7 +12,6 @@ import {
   findNode,
   segmentOf,
 } from "../../model/tree.ts";
-import { isLoopbackAddress } from "../../model/values/address-bits.ts";
 import { referredPaths } from "../cli/references.ts";
 import type { DeviceProfile } from "../device/device-profile.ts";
 import { readProfilePath } from "../device/profile/profile-path.ts";
@@ -22,7 +21,9 @@ import {
   type ManagementHints,
   addressedInterfaces,
   findManagementPath,
+  isOnOwnHost,
   referredNodes,
+  userEntries,
 } from "../management-path.ts";
 import { type Operation, pathsOf } from "../operation.ts";
 import { SchemaReferences } from "../order/schema-references.ts";
@@ -49,14 +50,18 @@ export function managementOf(
   const lacksTimer = input.access.lacksTimer === true && !isTraced;
   const filters = lacksTimer ? [observed.tree, expected].flatMap((tree) => controlPlaneFilters(profile, tree)) : [];
   const missing = now.missing.filter((each) => !isGuarded[each]);
-  // Behind NAT any interface may carry the session. A device on the worker's own host needs none.
-  const isGuessed = lacksTimer && missing.includes("address") && !isLoopbackAddress(access.address);
+  const showsLogins = (): boolean =>
+    userEntries(observed.tree, hints.userLeafs).length > 0 ||
+    named.some((pattern) => pathsIn(observed.tree, pattern).length > 0);
+  const guardsRoute = lacksTimer && !isOnOwnHost(access, showsLogins);
+  // Behind NAT or a tunnel, any interface may carry the session.
+  const isGuessed = guardsRoute && missing.includes("address");
   const possible = isGuessed ? [...addressedInterfaces(observed.tree, hints), ...managementPorts(observed.tree)] : [];
   const guessed = touchedPaths([...possible, ...boundTemplates(observed.tree, possible, hints)], operations);
   const found = [...selected, ...now.paths, ...findManagementPath(expected, access, hints).paths];
   const templates = [observed.tree, expected].flatMap((tree) => boundTemplates(tree, found, hints));
   return {
-    access: { ...input.access, lacksTimer },
+    access: { ...input.access, lacksTimer: guardsRoute },
     paths: [...found, ...templates, ...filters, ...guessed],
     findings: missing.length === 0 ? [] : [{ kind: "management-path-unknown", path: "/", missing }],
   };

@@ -2,7 +2,7 @@
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import { ipVersionOf, splitPrefix } from "../kinds/fields.ts";
 import type { InterfaceSpec } from "../kinds/interface.ts";
-import { isLoopbackAddress, prefixContains } from "../../model/values/address-bits.ts";
+import { prefixContains } from "../../model/values/address-bits.ts";
 import { plainAddress } from "../kinds/notation.ts";
 import type { RouteSpec } from "../kinds/routing.ts";
 import { isFromTemplate } from "../mapping/unread-fields.ts";
@@ -33,8 +33,8 @@ const ROUTING_KINDS = ["OSPF", "ISIS", "BGPGroup", "BGPPeer", "BGPDynamicPeer"] 
 
 /** The changed routing sessions that may supply the route back. The configuration does not show which one does. */
 function routingPaths(change: ConfigChange, session: Session): readonly InstancePath[] {
-  const { lacksTimer, address, localAddress } = session;
-  if (lacksTimer !== true || isLoopbackAddress(address)) return [];
+  const { lacksTimer, localAddress } = session;
+  if (lacksTimer !== true) return [];
   const changed = ROUTING_KINDS.flatMap((kind): DeviceObject[] => [...change.of(kind).before.values()]).filter(
     ({ paths }) => paths.some((path) => change.changesAt(path)),
   );

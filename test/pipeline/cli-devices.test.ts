@@ -55,7 +55,9 @@ async function start(platform = "ios", config = CONFIG) {
 
 async function added(name, ...settings) {
   const shell = await start(...settings);
-  await cli.add(name, shell.port, login, "--provider cli --provider-option writeUntested=true");
+  // The session uses none of the interfaces, although the terminal lines suggest a tunnel.
+  const options = "--provider-option writeUntested=true --provider-option managementSource=127.0.0.1";
+  await cli.add(name, shell.port, login, `--provider cli ${options}`);
   return shell;
 }
 

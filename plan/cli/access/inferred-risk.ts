@@ -2,7 +2,7 @@
 import type { DataTree } from "../../../model/tree.ts";
 import { isLoopbackAddress, prefixContains } from "../../../model/values/address-bits.ts";
 import type { DeviceProfile } from "../../device/device-profile.ts";
-import type { ManagementAccess } from "../../management-path.ts";
+import { type ManagementAccess, isOnOwnHost } from "../../management-path.ts";
 import { type Gap, linesText } from "../order/gaps.ts";
 import { type PlacedLine, distinctLines, pathOf } from "../placed-lines.ts";
 import { type LineChoice, NetworkChange } from "../roles/network-change.ts";
@@ -72,11 +72,13 @@ function pathRisk(change: NetworkChange, session: KnownSession): SessionRisk {
   const source = sourceOf(before, session);
   const family = addressFamily(source ?? session.address ?? "");
   const origins = permittedSources(before);
+  const showsLogins = (): boolean => before.all("user").length + before.all("login").length > 0;
   // A session on the worker's own host needs no route.
-  const guardsSessions = session.lacksTimer === true && !isLoopbackAddress(session.address);
+  const guardsSessions = session.lacksTimer === true && !isOnOwnHost(session, showsLogins);
   const threatsTo = (port: Block): Threats => endThreats(change, { port, family, source, origins, guardsSessions });
   const ends = endsOf(before, session);
-  if (ends.length === 0) return riskOf(UNKNOWN_END, guessedThreats(change, session, threatsTo));
+  const countsAll = guardsSessions || !isLoopbackAddress(session.address);
+  if (ends.length === 0) return riskOf(UNKNOWN_END, guessedThreats(change, threatsTo, countsAll));
 
   const addresses = ends.flatMap((port) => addressLines(port, session));
   const routes = ends.flatMap((port) => onlyRouteBack(before, { port, family, source, origins }) ?? []);
@@ -85,11 +87,11 @@ function pathRisk(change: NetworkChange, session: KnownSession): SessionRisk {
   return { ...riskOf(`Tenure's session ends at ${ends.map(({ name }) => name).join(" or ")}`, threats), carriers };
 }
 
-/** Behind NAT, every interface counts. On the worker's own host, as with a simulator, only the probable ones do. */
-function guessedThreats(change: NetworkChange, session: KnownSession, threatsTo: (port: Block) => Threats): Threats {
+/** Behind NAT, every interface counts. At a loopback address, only the probable ones do, unless a lock-out would last. */
+function guessedThreats(change: NetworkChange, threatsTo: (port: Block) => Threats, countsAll: boolean): Threats {
   const ports = addressedPorts(change.before);
   const all = joined(ports.map(threatsTo));
-  if (!isLoopbackAddress(session.address)) return all;
+  if (countsAll) return all;
   const defaults = change.before.routes.filter(({ prefix }) => lengthOf(prefix) === 0);
   const svis = ports.filter((port) => port.has("svi"));
   const marked = ports.filter((port) => port.has("management") || defaults.some((route) => leavesThrough(route, port)));

@@ -75,6 +75,23 @@ test.each([
   expect(texts(managementOf(input, after, operations).paths)).toEqual(paths);
 });
 
+test.each([
+  ["a management service", { managementPaths: ["/m:ssh"] }],
+  ["a user", { userLeafs: ["/m:vrf/m:name"] }],
+])("at a loopback address, a device that shows %s is behind a tunnel", (_, settings) => {
+  const [before, after] = ["a", "b"].map((filter) =>
+    jsonTree(schema, {
+      "m:interface": [{ name: "e0", ip: "192.0.2.1/24", filter }],
+      "m:vrf": [{ name: "default" }],
+      "m:ssh": { filter: "c" },
+    }),
+  );
+  const access = { address: "127.0.0.1", user: "", lacksTimer: true };
+  const { operations } = compare(after, before, { defaultsMode: "explicit" });
+  const input = { profile: { ...standardProfile("restconf"), ...settings }, access, observed: { tree: before } };
+  expect(texts(managementOf(input, after, operations).paths)).toContain("/m:interface[name='e0']/filter");
+});
+
 test("behind NAT, a management port with DHCP is management access", () => {
   const module = `module openconfig-interfaces { namespace "urn:oc"; prefix oc;
     container interfaces { list interface { key name; leaf name { type string; } leaf mtu { type uint16; } } } }`;

@@ -65,6 +65,25 @@ test.for([
   expect(problems(newPeer(difference))).toEqual([]);
 });
 
+test.for([
+  ["cisco-ios-cli", "address-family ipv4\n  redistribute connected", [PROBLEM]],
+  ["cisco-ios-cli", "redistribute connected metric 5", [PROBLEM]],
+  ["cisco-ios-cli", "redistribute connected route-map SOME", []],
+  ["cisco-ios-cli", "address-family ipv6\n  redistribute connected", []],
+  ["cisco-ios-cli", "address-family ipv4 vrf red\n  redistribute connected", []],
+  ["arista-eos-cli", "redistribute connected", [PROBLEM]],
+  ["arista-eos-cli", "redistribute static", []],
+  ["arista-eos-cli", "vrf red\n  redistribute connected", []],
+] as const)("%s with %j", async ([name, lines, expected]) => {
+  const { schema, profile, read } = await cliModel(name);
+  const length = name === "cisco-ios-cli" ? " 255.255.255.0" : "/24";
+  const config = `interface Vlan9\n ip address ${ADDRESS}${length}
+ip prefix-list OUT seq 5 permit 10.0.0.0/8 le 32\nrouter bgp 64500\n`;
+  const peer = ` neighbor ${PEER} remote-as 64511\n neighbor ${PEER} prefix-list OUT out\n`;
+  const [before, after] = ["", peer].map((added) => read(`${config}${added} ${lines}\n`));
+  expect(problems({ schema, profile, before, after })).toEqual(expected);
+});
+
 test.for(["junos", "srlinux"] as const)("%s: a BGPPeer whose policy accepts everything", async (family) => {
   const name = { junos: "et-0/0/1", srlinux: "ethernet-1/1" }[family];
   const lab = await importedLab(family, [

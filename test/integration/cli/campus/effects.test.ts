@@ -65,6 +65,18 @@ describe.each([
   ["IOS", ios],
   ["EOS", eos],
 ])("on %s", (_, model) => {
+  test("through a tunnel, every addressed interface counts on a switch without a rollback timer", () => {
+    const routed = "interface Loopback0\n ip address 10.0.0.1 255.255.255.0\n";
+    const user = "username tenure privilege 15\n";
+    const shut = (logins, lacksTimer) =>
+      verdict(model, swap("Loopback0\n", "$& shutdown\n"), {
+        config: routed + logins,
+        address: "127.0.0.1",
+        lacksTimer,
+      });
+    expect([shut(user, true), shut(user, false), shut("", true)]).toEqual(["guarded", "warned", "warned"]);
+  });
+
   test.each([
     ["another next hop", swap("0 192.0.2.1", "0 192.0.2.3"), "guarded"],
     ["a route that takes the gateway", add("ip route 192.0.2.1/32 Null0"), "guarded"],
