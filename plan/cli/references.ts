@@ -1,6 +1,7 @@
 /** Follows the `%refers` properties of a dialect, and the uses of VLANs. */
 import { hasAnyRule } from "../../codec/cli/pattern.ts";
 import { dialectOf } from "../../codec/cli/dialect.ts";
+import type { PolicySource } from "../../codec/cli/policy-source.ts";
 import { type ActiveRule, activeRules, lineScope, shownSelector } from "../../codec/cli/predict/conditions.ts";
 import { exists, select, startOf } from "../../codec/cli/predict/select.ts";
 import {
@@ -15,6 +16,7 @@ import { groupBy } from "../../model/grouped.ts";
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import { type DataTree, findNode } from "../../model/tree.ts";
 import type { Roles } from "../device/profile/cli-roles.ts";
+import { missingFilters } from "./missing-filters.ts";
 import { type PlacedLine, allLines, isSameLine, linesFrom, pathOf } from "./placed-lines.ts";
 import { type Network, networkOf } from "./roles/network.ts";
 
@@ -29,24 +31,34 @@ export interface MissingTarget {
 }
 
 /** The targets that a change removes while they are in use, or that its new lines name in vain. */
-export function missingTargets(before: DataTree, after: DataTree, roles?: Roles): readonly MissingTarget[] {
-  const vlans = roles === undefined ? [] : removedVlans(networkOf(roles, before), networkOf(roles, after));
+export function missingTargets(
+  before: DataTree,
+  after: DataTree,
+  roles?: Roles,
+  policy?: PolicySource,
+): readonly MissingTarget[] {
+  const networks = roles && ([networkOf(roles, before), networkOf(roles, after)] as const);
+  const vlans = networks ? removedVlans(...networks) : [];
   const reported = new Set(vlans.flatMap(({ removed }) => removed).map((path) => formatInstancePath(path)));
   const others = missingReferredLines(before, after).filter(
     ({ removed }) => !removed.some((path) => reported.has(formatInstancePath(path))),
   );
-  return [...vlans, ...others];
+  const filters = networks ? missingFilters(...networks, policy) : [];
+  return [...vlans, ...others, ...filters.map((each) => ({ ...each, removed: [] }))];
 }
 
 function removedVlans(before: Network, after: Network): readonly MissingTarget[] {
   return [...before.vlans.values()]
     .filter(({ name }) => !after.vlans.has(name))
-    .map(({ name, line }) => ({
-      name: `VLAN ${name}`,
-      users: after.usersOf(Number(name)),
-      removed: [pathOf(line)],
-      isOnlyCarried: !after.needs(Number(name)),
-    }))
+    .map(({ name, line }) => {
+      const uses = after.usesOf(Number(name));
+      return {
+        name: `VLAN ${name}`,
+        users: uses.map((use) => use.line),
+        removed: [pathOf(line)],
+        isOnlyCarried: uses.every(({ isOnlyCarried }) => isOnlyCarried),
+      };
+    })
     .filter(({ users }) => users.length > 0);
 }
 

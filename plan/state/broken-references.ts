@@ -3,9 +3,7 @@
  *
  *     VLAN 30 is removed, but is still used by ...        VLAN-30
  *     route-map TYPO does not exist, but is used by ...   route-map-TYPO
- *
- * The links and the state check judge the loss of a port or an address. Other references are only guessed from a name,
- * or only order commands, so they refuse nothing.
+ *     interface Loopback0 is removed, but ...             Loopback0
  */
 import { groupBy } from "../../model/grouped.ts";
 import type { StoredText } from "../../model/coded-text.ts";
@@ -22,26 +20,26 @@ export interface DeviceBreaks {
   readonly breaks: readonly BrokenReference[];
 }
 
-const CODES: ReadonlySet<string> = new Set(["removed-while-used", "missing-target"]);
-const KINDS: ReadonlySet<string> = new Set([
-  ...["VLAN", "VRF", "ACL"],
-  ...["PrefixList", "CommunityList", "ASPathList", "RoutingPolicy"],
-]);
-/** The same objects, as the lines of a CLI device name them. */
-const LINE = /^(?:VLAN|(?:ip )?vrf|route-map|(?:[\w-]+ ){0,2}(?:prefix|access|[\w-]*community)-list) /u;
-const STATEMENT = /^(?:[^:]+:)?(?:VLAN|VRF|ACL|(?:ip-)?vrf|route-map|routing-policy|(?:\w+-)+list)-/u;
+/** Other objects may be built in, as a class or an SNMP view is, or be created by their first use, as a VLAN is. */
+const MUST_EXIST =
+  /^(?:(?:ip )?vrf|route-map|key chain|(?:[\w-]+ ){0,2}(?:prefix|access|as-path|[\w-]*community)[- ]list) /u;
+const STATEMENT = /^(?:[^:]+:)?(?:VLAN|VRF|ACL|(?:ip-)?vrf|user|address|(?:\w+-)+(?:list|map|chain|policy))-/u;
 const MAX_STATEMENT = 100;
 const SHOWN_DEVICES = 5;
 
-export function brokenReferences(
-  effects: readonly (StoredText & { readonly kind: string })[],
-): readonly BrokenReference[] {
-  return effects.flatMap(({ kind, code = "", values = [], message }) => {
+export function brokenReferences(effects: readonly StoredText[]): readonly BrokenReference[] {
+  return effects.flatMap(({ code, values = [], message }) => {
     const [label] = values;
-    if (!CODES.has(code) || typeof label !== "string" || !(KINDS.has(kind) || LINE.test(label))) return [];
-    const words = label.match(/[\w.:/-]+/gu) ?? [];
-    return { statement: words.join("-").slice(0, MAX_STATEMENT), message };
+    if (typeof label !== "string") return [];
+    const isBroken = code === "removed-while-used" || (code === "missing-target" && MUST_EXIST.test(label));
+    return isBroken ? { statement: statementOf(label), message } : [];
   });
+}
+
+/** A port has the statement that the state check takes too. A long path keeps its end, which has the name. */
+function statementOf(label: string): string {
+  const words = label.replace(/^interface (?=\S+$)/u, "").match(/[\w.:/-]+/gu) ?? [];
+  return words.join("-").slice(-MAX_STATEMENT).replace(/^\W+/u, "");
 }
 
 /** Only for wording: a port could have such a name too. */

@@ -338,6 +338,8 @@ roles: &roles
   localFallback: ['^aaa .* (?:local|local-case|enable|none|if-authenticated)$']
   reference:
     - ' > (?:ip |ipv6 |mac )?(?:access-class|access-group|traffic-filter) (?<acl>\S+)'
+    - '^(?:ip http access-class(?: ipv[46])?|ntp access-group \S+|ip nat \S+ source list) (?<acl>\S+)'
+    - '^(?:class-map .* > match access-group|crypto (?:dynamic-)?map .* > match address) (?<acl>\S+)$'
     - '^interface \S+ > (?:ip )?vrf forwarding (?<vrf>\S+)'
     - '(?<=^aaa auth.*) group (?<group>[^\s+]+)'
     - '^line .* > (?:login authentication|authorization (?:exec|commands \d+)) (?<methods>\S+)'

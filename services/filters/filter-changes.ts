@@ -3,7 +3,7 @@ import { dialectOf } from "../../codec/cli/dialect.ts";
 import type { DataTree } from "../../model/tree.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { cliFilterChanges } from "../../plan/filters/cli/cli-changes.ts";
-import type { Platform } from "../../plan/filters/cli/platforms.ts";
+import { platformOf } from "../../plan/filters/cli/platforms.ts";
 import { unknownDifference } from "../../plan/filters/difference.ts";
 import type { FilterChange, FilterChanges } from "../../plan/filters/filter-change.ts";
 import { ConfigChange } from "../../resources/effects/config-change.ts";
@@ -14,8 +14,6 @@ import { aclKindChanges } from "./acl-kind.ts";
 import { FilterObjects } from "./kind-objects.ts";
 import { policyKindChanges } from "./policy-kinds.ts";
 
-const PLATFORMS: Readonly<Record<string, Platform>> = { "ios-cli": "ios", "eos-cli": "eos", frr: "frr" };
-
 /** `known` is the same change, if the caller has read it already. */
 export function filterChanges(
   profile: DeviceProfile | undefined,
@@ -25,15 +23,14 @@ export function filterChanges(
 ): FilterChanges {
   const family = known?.family ?? familyFor(before.schema, profile);
   const dialect = dialectOf(before.schema);
-  if (dialect !== undefined)
-    return cliFilterChanges(PLATFORMS[family?.name ?? ""] ?? "other", dialect, { before, after });
+  if (dialect !== undefined) return cliFilterChanges(platformOf(family), dialect, { before, after });
   const change = known ?? (family && new ConfigChange(family, before, after));
   return change !== undefined && touchesFilters(change) ? kindChanges(change) : { filters: [], routing: [] };
 }
 
 /** Whether `routing` has every session whose filters differ, also through a peer group. */
 export function comparesBindings(profile: DeviceProfile | undefined, { schema }: DataTree): boolean {
-  return dialectOf(schema) !== undefined && PLATFORMS[familyFor(schema, profile)?.name ?? ""] !== undefined;
+  return dialectOf(schema) !== undefined && platformOf(familyFor(schema, profile)) !== "other";
 }
 
 function touchesFilters(change: ConfigChange): boolean {

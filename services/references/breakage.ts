@@ -29,6 +29,8 @@ export interface BrokenReference extends DanglingReference, Use {
   readonly target: Target;
   /** On a CLI device: the line of `from`, quoted. */
   readonly line?: string | undefined;
+  /** The words around the name only resemble those for the target. */
+  readonly isGuessed?: boolean;
 }
 
 export interface Breakage {

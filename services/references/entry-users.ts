@@ -24,7 +24,7 @@ import type { LostValue } from "../../plan/order/dangling-references.ts";
 import type { SchemaReferences } from "../../plan/order/schema-references.ts";
 import { type Occurrence, indexNames } from "../../resources/references/name-index.ts";
 import { lineFinder } from "./line-references.ts";
-import { likeness, nounIn, nounOf, overlap, sharesContainer } from "./nouns.ts";
+import { hasWholeNoun, likeness, nounIn, nounOf, overlap, sharesContainer } from "./nouns.ts";
 
 export interface LostEntry extends Occurrence {
   readonly name: string;
@@ -33,7 +33,7 @@ export interface LostEntry extends Occurrence {
 export interface EntryUsers {
   /** A route map is several entries. */
   readonly definition: readonly InstancePath[];
-  readonly uses: readonly InstancePath[];
+  readonly uses: readonly { readonly from: InstancePath; readonly isGuessed: boolean }[];
   /** The values that have its name, and that nothing else explains. */
   readonly namesakes: readonly InstancePath[];
 }
@@ -110,7 +110,7 @@ function usersAmong(
 
   const users = groupBy(lost, ({ path }) => formatInstancePath(scopeOf(path))).map((group) => ({
     definition: group.map(({ path }) => path),
-    uses: new Set<InstancePath>(),
+    uses: new Map<InstancePath, boolean>(),
     namesakes: new Set<InstancePath>(),
   }));
   const byScope = indexByScope(users, ({ definition }) => definition[0] ?? []);
@@ -122,12 +122,12 @@ function usersAmong(
     const visible = local !== undefined && isNested ? onePerList(rivalsByScope.atOrAbove(occurrence.path)) : allRivals;
     if (visible.some((rival) => score(occurrence, rival) >= score(occurrence, entry))) continue;
     const meant = local ?? users[0];
-    if (likeness(occurrence, noun) > 0) meant?.uses.add(occurrence.path);
+    if (likeness(occurrence, noun) > 0) meant?.uses.set(occurrence.path, !hasWholeNoun(occurrence, entry));
     else if (!isNested && isUnexplained(occurrence, entry.name)) meant?.namesakes.add(occurrence.path);
   }
   return users.map(({ definition, uses, namesakes }) => ({
     definition,
-    uses: [...uses],
+    uses: Array.from(uses, ([from, isGuessed]) => ({ from, isGuessed })),
     namesakes: [...namesakes].filter((path) => !uses.has(path)),
   }));
 }

@@ -51,6 +51,13 @@ export function likeness({ node, leaf, wordsBefore = [], isProgram }: Occurrence
   return 2 * own + overlap(nounIn(container?.name ?? ""), noun);
 }
 
+/** The words around a name have the entry's whole noun, as `hello-authentication-key-chain` has `key-chain`. */
+export function hasWholeNoun({ node, leaf, wordsBefore = [] }: Occurrence, entry: Place): boolean {
+  const spelled = (noun: Noun): string => [...noun].join("");
+  const noun = spelled(nounIn(entry.node.schema.name, ...(entry.wordsBefore ?? [])));
+  return noun !== "" && spelled(nounIn(node.schema.name, leaf.name, ...wordsBefore)).includes(noun);
+}
+
 /** It tells `classifiers/dscp` from `rewrite-rules/dscp`. */
 export function sharesContainer({ node }: Place, entry: Place): boolean {
   const name = containerOf(entry.node.schema)?.name;

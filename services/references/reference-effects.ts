@@ -68,8 +68,9 @@ function removalEffects(references: readonly BrokenReference[], ownersIn: Owners
     const texts = ordered.map(([user, services]) => withServices(user, [...services]));
     const labels = ordered.map(([user]) => user);
     const statement = removalWhileUsed(target.label, labels, namesText(texts, MAX_USERS));
-    // With this code, it is a warning that refuses no plan.
-    const code = target.isOnlyCarried === true ? "removed-while-carried" : statement.code;
+    const isCertain = target.isOnlyCarried !== true && group.some(({ isGuessed }) => isGuessed !== true);
+    // With the other code, it is a warning that refuses no plan.
+    const code = isCertain ? statement.code : "removed-while-mentioned";
     return { kind: target.kind, ...statement, code, paths: target.definition, isBrokenReference: true };
   });
 }

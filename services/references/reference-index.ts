@@ -10,6 +10,7 @@ import type { DataSchemaNode } from "../../model/schema.ts";
 import { type DataTree, findNode } from "../../model/tree.ts";
 import { missingTargets } from "../../plan/cli/references.ts";
 import type { Roles } from "../../plan/device/profile/cli-roles.ts";
+import { platformOf, policyOf } from "../../plan/filters/cli/platforms.ts";
 import { type LostValue, danglingReferences, lostValues } from "../../plan/order/dangling-references.ts";
 import { SchemaReferences, type SoftReference } from "../../plan/order/schema-references.ts";
 import { schemaAlong } from "../../plan/schema-along.ts";
@@ -79,7 +80,9 @@ export class ReferenceIndex {
   /** The references of this configuration that remain after the loss, and lead to what is lost. */
   brokenBy(loss: Loss): Breakage {
     const { before, after, values } = loss;
-    const lines = dialectOf(after.schema) === undefined ? [] : missingTargets(before, after, this.#configuration.roles);
+    const { resources, roles } = this.#configuration;
+    const dialect = dialectOf(after.schema);
+    const lines = dialect ? missingTargets(before, after, roles, policyOf(platformOf(resources?.family), dialect)) : [];
     const declared = values.length === 0 ? [] : this.#declaredReferences(loss);
     const found = [this.#objectUsers(loss, declared), this.#entryUsers(loss)];
     const references = [
@@ -161,7 +164,9 @@ export class ReferenceIndex {
     const lineAt = lineFinder(after);
     const found = entryUsers(after, entries, this.#declared).map(({ definition, uses, namesakes }) => {
       const target = entryTarget(definition, nodeLabel(definition[0] ?? [], earlierLine));
-      const references = uses.map((from): BrokenReference => ({ from, to: definition[0] ?? [], kind: "soft", target }));
+      const references = uses.map(
+        (use): BrokenReference => ({ ...use, to: definition[0] ?? [], kind: "soft", target }),
+      );
       return { target, references, causes: namesakes.map((path) => namesakeText(nodeText(path, lineAt))) };
     });
     return {

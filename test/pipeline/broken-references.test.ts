@@ -28,3 +28,23 @@ test("a revert and a restore need no statement", async () => {
   expect(await cli.ok("device restore back --version 1")).toContain("is still used by");
   expect(await cli.apply(`plan revert ${created.plan}`)).toMatch(APPLIED);
 });
+
+test("a device that is down at planning needs the statement for its desired configuration", async () => {
+  await added("up", `vlan 40\n${PORT}`);
+  await (await added("down", IN_USE)).stop();
+  const line = "delete up,down vlan 40 --policy per-device";
+  expect(await cli.tenure(line)).toMatchObject({
+    code: 1,
+    text: expect.stringMatching(/down: VLAN 40 is removed, but is still used by .* --expect-loss VLAN-40$/mu),
+  });
+  expect((await cli.tenure(`${line} --expect-loss VLAN-40`)).text).toContain("Expected loss: VLAN-40.");
+});
+
+test("a port in use is deleted only with the statement for that port", async () => {
+  await added("source", "interface Loopback5\n description NTP\nntp source Loopback5");
+  expect(await cli.tenure("load source @", "no interface Loopback5")).toMatchObject({
+    code: 1,
+    text: expect.stringMatching(/interface Loopback5 is removed, but is still used .* --expect-loss Loopback5$/mu),
+  });
+  await cli.plan("load source @ --expect-loss source:Loopback5", "no interface Loopback5");
+});

@@ -65,7 +65,8 @@ test("a standard is put, checked and removed on both platforms", async () => {
   expect((await cli.tenure("compliance")).text).toMatch(/two-ntp-servers.*: 2 pass/u);
   expect((await cli.tenure("drift --all")).code).toBe(0);
 
-  expect(await cli.apply("service remove access-standard")).toMatch(/^applied/u);
+  // It takes the only local user of sw1, whose logins are local.
+  expect(await cli.apply("service remove access-standard --expect-loss username")).toMatch(/^applied/u);
   expect(configs()).toEqual(before);
 });
 

@@ -7,7 +7,7 @@ import { addressBits } from "../../../model/values/address-bits.ts";
 import type { Role, Roles } from "../../device/profile/cli-roles.ts";
 import { DEFAULT_VRF } from "../access/session-route.ts";
 import { type PlacedLine, linesFrom } from "../placed-lines.ts";
-import { RoleIndex, type RoleMatch, isPrinted, matchedLines } from "./role-index.ts";
+import { RoleIndex, type RoleMatch, isPrinted } from "./role-index.ts";
 
 export const DEFAULT_VLAN = 1;
 
@@ -64,6 +64,12 @@ export interface StaticRoute {
   readonly isForHost: boolean;
 }
 
+interface VlanUse {
+  readonly line: PlacedLine;
+  /** The line is of a trunk that carries the VLAN without naming it. */
+  readonly isOnlyCarried: boolean;
+}
+
 export class Network extends RoleIndex {
   readonly ports = this.#blocks("interface");
   readonly vlans = this.#blocks("vlan");
@@ -102,22 +108,16 @@ export class Network extends RoleIndex {
   }
 
   /** The lines that name the VLAN. For a port that carries it by default: its mode, or else its header. */
-  usersOf(vlan: number): readonly PlacedLine[] {
+  usesOf(vlan: number): readonly VlanUse[] {
+    const namedIn = (matches: readonly RoleMatch[]): readonly VlanUse[] =>
+      naming(matches, vlan).map(({ line }) => ({ line, isOnlyCarried: false }));
     const ofPorts = [...this.ports.values()].flatMap((port) => {
-      const named = naming(port.all(...VLAN_ROLES), vlan);
-      if (named.length > 0 || port.has("member") || this.tagging(port, vlan) === undefined) return matchedLines(named);
-      return port.all("mode")[0]?.line ?? port.line;
+      const named = namedIn(port.all(...VLAN_ROLES));
+      if (named.length > 0 || port.has("member") || this.tagging(port, vlan) === undefined) return named;
+      const isAccessVlan = vlan === DEFAULT_VLAN && modeOf(port) !== "trunk";
+      return { line: port.all("mode")[0]?.line ?? port.line, isOnlyCarried: !isAccessVlan };
     });
-    return [...ofPorts, ...matchedLines(naming(this.all("vlanUse"), vlan))];
-  }
-
-  /** False if its only users are trunks that carry it without naming it. */
-  needs(vlan: number): boolean {
-    const ports = [...this.ports.values()];
-    const lines = [...ports.flatMap((port) => port.all(...VLAN_ROLES)), ...this.all("vlanUse")];
-    const isAccessPort = (port: Block): boolean =>
-      modeOf(port) !== "trunk" && !port.has("member") && this.tagging(port, vlan) !== undefined;
-    return naming(lines, vlan).length > 0 || (vlan === DEFAULT_VLAN && ports.some(isAccessPort));
+    return [...ofPorts, ...namedIn(this.all("vlanUse"))];
   }
 
   #blocks(role: Role): ReadonlyMap<string, Block> {

@@ -7,14 +7,15 @@ import type { FilterChange, FilterChanges } from "../filter-change.ts";
 import type { Sides } from "../sides.ts";
 import { aclChanges } from "./acl-changes.ts";
 import { differingLines } from "./differing-lines.ts";
-import { EOS_POLICY, type Platform } from "./platforms.ts";
+import { type Platform, policyOf } from "./platforms.ts";
 import { policyChanges } from "./policy-changes.ts";
 
 const FILTER_PART = /^(?:(?:seq |sequence )?\d+ +)?(?:permit|deny|match|set) /u;
 
-export function cliFilterChanges(platform: Platform, { root, policy }: Dialect, trees: Sides<DataTree>): FilterChanges {
+export function cliFilterChanges(platform: Platform, dialect: Dialect, trees: Sides<DataTree>): FilterChanges {
+  const { root } = dialect;
   const change = { platform, root, trees, lines: differingLines(root, trees.before.roots, trees.after.roots) };
-  const source = policy ?? (platform === "eos" ? EOS_POLICY : undefined);
+  const source = policyOf(platform, dialect);
   const forPackets = platform === "ios" || platform === "eos" ? aclChanges(change) : [];
   const { filters = [], routing = [], newPeers } = source === undefined ? {} : policyChanges(change, source);
   const others = filters.filter(({ kind }) => forPackets.length === 0 || kind !== "access-list");

@@ -1,11 +1,12 @@
 /** Where IOS, EOS and FRR read the same filter lines differently. */
+import type { Dialect } from "../../../codec/cli/dialect.ts";
 import type { PolicySource } from "../../../codec/cli/policy-source.ts";
 
 /** `other` is any other dialect with a `policy`. Its filters are compared by their prefixes and their text alone. */
 export type Platform = "ios" | "eos" | "frr" | "other";
 
 /** An EOS session commits atomically, so its dialect has no `policy` for the order of commands. */
-export const EOS_POLICY: PolicySource = {
+const EOS_POLICY: PolicySource = {
   filters: [
     {
       kind: "route-map",
@@ -65,3 +66,13 @@ export const EOS_POLICY: PolicySource = {
     },
   },
 };
+
+const PLATFORMS: Readonly<Record<string, Platform>> = { "ios-cli": "ios", "eos-cli": "eos", frr: "frr" };
+
+export function platformOf(family: { readonly name: string } | undefined): Platform {
+  return PLATFORMS[family?.name ?? ""] ?? "other";
+}
+
+export function policyOf(platform: Platform, { policy }: Dialect): PolicySource | undefined {
+  return policy ?? (platform === "eos" ? EOS_POLICY : undefined);
+}

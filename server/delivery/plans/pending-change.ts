@@ -35,6 +35,8 @@ export interface PlannedChange {
   readonly sections: readonly SectionOutline[];
   /** The names of the devices that could not be read. */
   readonly unread: readonly string[];
+  /** The references that the change breaks in the desired configuration of those devices. */
+  readonly breaks?: readonly DeviceBreaks[];
   /** The present routes that its changes of routing policy affect. */
   readonly routes: readonly ListedRoutes[];
   readonly links: readonly LinkProblem[];

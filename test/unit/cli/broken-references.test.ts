@@ -56,6 +56,50 @@ test.for([
   expect(statements(ios, list, `${list}class-map match-all C\n match access-group name COPP\n`)).toHaveLength(count);
 });
 
+const ROUTED = "interface Ethernet1\n no switchport\n";
+const PEER = "router bgp 64500\n neighbor 192.0.2.1 remote-as 64501\n";
+const KEY = "ip ssh pubkey-chain\n username eve\n  key-hash ssh-rsa 00112233445566778899AABBCCDDEEFF\n";
+
+test.for([
+  ["key-chain-IGP", "key chain IGP\n key 1\n", `${ROUTED} ip ospf authentication key-chain IGP\n`],
+  ["user-eve", "username eve privilege 15\n", KEY],
+  ["policy-map-EDGE", "policy-map EDGE\n", `${ROUTED} service-policy input EDGE\n`],
+  ["Loopback0", "interface Loopback0\n description BGP\n", `${PEER} neighbor 192.0.2.1 update-source Loopback0\n`],
+])("an object in use is removed only with the statement %s", ([statement, object, user]) => {
+  expect(statements(ios, object + user, user)).toEqual([statement]);
+  expect(statements(ios, object + user, "")).toEqual([]);
+});
+
+test("a name whose words only resemble those of the removed object needs no statement", () => {
+  const user = `${ROUTED} lldp network-policy-profile PHONES\n`;
+  expect(statements(ios, `media-policy profile PHONES\n voice vlan 10\n${user}`, user)).toEqual([]);
+});
+
+test.for([
+  ["access-list-NOC", ios, "ip access-list extended NOC\n", `${ROUTED} ip access-group NOC in\n`],
+  ["access-list-NOC", eos, "ip access-list NOC\n", `${ROUTED} ip access-group NOC in\n`],
+  ["access-list-10", ios, "access-list 10 permit any\n", "line vty 0 4\n access-class 10 in\n"],
+  ["access-list-10", ios, "access-list 10 permit any\n", "ntp access-group peer 10\n"],
+  ["access-list-10", ios, "access-list 10 permit any\n", "route-map M permit 10\n match ip address 10\n"],
+  ["route-map-OUT", ios, "route-map OUT permit 10\n", `${PEER} neighbor 192.0.2.1 route-map OUT out\n`],
+  ["ip-prefix-list-OWN", ios, LIST, `${PEER} neighbor 192.0.2.1 prefix-list OWN out\n`],
+  ["ip-prefix-list-OWN", eos, LIST, `${PEER} neighbor 192.0.2.1 prefix-list OWN out\n`],
+] as const)(
+  "a new line that names a missing filter needs the statement %s (%#)",
+  ([statement, model, filter, user]) => {
+    expect(statements(model, "", user)).toEqual([statement]);
+    expect(statements(model, "", filter + user)).toEqual([]);
+    expect(statements(model, user, `hostname r1\n${user}`), "an earlier break").toEqual([]);
+  },
+);
+
+test.for(["match as-path length <= 3", "match ip next-hop 192.0.2.1", "description uses route-map OLD"])(
+  "%j names no filter",
+  (line) => {
+    expect(statements(eos, "", `route-map M permit 10\n ${line}\n`)).toEqual([]);
+  },
+);
+
 test("the refusal of a source's plan can name a command that takes the statement", () => {
   const submission = { kind: "put", document: "", statingCommand: "tenure service refresh" };
   const request = { options: {}, submission } as Parameters<typeof refuseUnstatedLosses>[0];

@@ -71,15 +71,15 @@ export function planSteps(server: ServerContext): Pick<GraphActivities, "storePl
       const planLinks = await readPlanLinks(context, await loadList(context.store, listed.links ?? []));
       const links = await findLinkProblems(request, planLinks);
       const neighbors = await planNeighbors(context, request, planLinks);
-      await admitPlanned(context, { request, sections: named, unread, routes, links, ...neighbors.contents });
+      const body =
+        request.body === undefined ? undefined : await sharedDocument<RevisionBody>(context.read, request.body);
+      const { changes: unreadChanges, breaks } = await unreadEffects(context, request.unreachable, body);
+      await admitPlanned(context, { request, sections: named, unread, breaks, routes, links, ...neighbors.contents });
       const { test, agent, window, expectLoss, expectGain } = request.options;
       const ownershipOnly = ownershipMode(request.submission);
       const effects = await effectsOf(context, request);
       const leaving = await decommissionedDevices(context, request);
-      const body =
-        request.body === undefined ? undefined : await sharedDocument<RevisionBody>(context.read, request.body);
       const terms = await proposalTerms(context, request);
-      const unreadChanges = await unreadEffects(context, request.unreachable, body);
       // Of these, only the proposal's warnings can make two plans different changes.
       const notices = [
         ...(terms.notices ?? []),

@@ -8,6 +8,7 @@ import { isWithin } from "../../../../model/path.ts";
 import { parseInstancePath } from "../../../../model/paths/parse-path.ts";
 import { type DataTree, findNode } from "../../../../model/tree.ts";
 import { pathWords } from "../../../../plan/review/path-words.ts";
+import { type DeviceBreaks, brokenReferences } from "../../../../plan/state/broken-references.ts";
 import { breathe } from "../../../../runtime/in-turns.ts";
 import type { DesiredDevice, DeviceId, DeviceWrites, RevisionBody } from "../../../../services/desired-state.ts";
 import { changedNodes } from "../../../../services/ownership/changed-nodes.ts";
@@ -24,6 +25,11 @@ interface DesiredChange {
   readonly after: DataTree;
 }
 
+interface UnreadEffects {
+  readonly changes: UnreadChanges;
+  readonly breaks: readonly DeviceBreaks[];
+}
+
 const UNKNOWN = coded("not-computed", [], "the effects of this change are unknown");
 
 /** Each effect and operation, with the devices that have it. Effects come first. */
@@ -31,10 +37,11 @@ export async function unreadEffects(
   context: ServerContext,
   unread: readonly { readonly device: DeviceId }[],
   body: RevisionBody | undefined,
-): Promise<UnreadChanges> {
+): Promise<UnreadEffects> {
   const ids = new Set(unread.map(({ device }) => device));
   const effects = new Map<string, { readonly effect: CodedText; readonly device: DeviceId }[]>();
   const operations = new Map<string, DeviceId[]>();
+  const breaks: DeviceBreaks[] = [];
   for (const writes of body?.devices ?? []) {
     if (!ids.has(writes.device) || writes.put.length + writes.remove.length === 0) continue;
     await breathe();
@@ -46,10 +53,12 @@ export async function unreadEffects(
       continue;
     }
     const change = { device, desired, writes, ...trees };
-    for (const effect of effectTexts(context, change)) appendTo(effects, effect.message, { effect, device: device.id });
+    const own = effectTexts(context, change);
+    for (const effect of own) appendTo(effects, effect.message, { effect, device: device.id });
+    breaks.push({ name: device.name, breaks: brokenReferences(own) });
     for (const text of operationTexts(context, change)) appendTo(operations, text, device.id);
   }
-  return firstChanges([
+  const changes = firstChanges([
     ...Array.from(effects, ([text, same]) => ({
       text,
       devices: same.map(({ device }) => device),
@@ -57,6 +66,7 @@ export async function unreadEffects(
     })),
     ...Array.from(operations, ([text, devices]) => ({ text, devices })),
   ]);
+  return { changes, breaks };
 }
 
 function effectTexts(context: ServerContext, { device, before, after }: DesiredChange): readonly CodedText[] {
