@@ -141,6 +141,8 @@ export interface DeviceProgress extends TransactionDevice, DeviceFacts {
   readonly commitClass: CommitClass;
   /** It has the change already, out of band, and may not have saved it. It is saved after the transaction. */
   readonly savesOnly?: true;
+  /** The devices with the same value change the ends of the same links. It is the id of one of them. */
+  readonly linkGroup?: string;
   readonly health?: CheckTiming;
   readonly stateTiming?: CheckTiming;
   /** One device keeps those of the whole transaction. */

@@ -364,6 +364,7 @@ async function storeSection(
       after: plan.expected,
       decisionMs: request.decisionMs ?? Infinity,
       operations,
+      address: request.access.address,
       effects: plan.effects,
       filters: plan.filters,
       ...(plan.routing && { routing: plan.routing }),

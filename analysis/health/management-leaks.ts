@@ -19,6 +19,7 @@ import type { PortFacts } from "../links/facts.ts";
 import { familyOf, vrfOf } from "../links/line-peers.ts";
 import { readFacts } from "../links/read-facts.ts";
 import { sessionOf } from "./change-reach.ts";
+import { managementAddress } from "./in-band.ts";
 import type { PlannedChange } from "./plan-checks.ts";
 
 interface Subnet {
@@ -36,7 +37,7 @@ export function managementLeaks(
   const added = routing.filter(({ isNew }) => isNew === true);
   if (added.length === 0) return [];
   const { ports, peers } = readFacts(change.after, change.profile);
-  const subnet = managementSubnet(ports, change.profile.options?.["managementAddress"] ?? address);
+  const subnet = managementSubnet(ports, managementAddress(change.profile, address));
   if (subnet === undefined || !redistributesConnected(change, subnet)) return [];
   const { prefix, vrf } = subnet;
   const external = peers
@@ -56,7 +57,7 @@ export function managementLeaks(
 }
 
 /** None for a loopback, which is meant to be advertised. */
-function managementSubnet(ports: readonly PortFacts[], stated: unknown): Subnet | undefined {
+function managementSubnet(ports: readonly PortFacts[], stated: string | undefined): Subnet | undefined {
   const subnets = ports.flatMap(({ addresses, vrf }) =>
     addresses
       .filter((each) => splitPrefix(each).address === stated)

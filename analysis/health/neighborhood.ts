@@ -5,7 +5,7 @@ import type { Reach } from "../../plan/documents/health-check.ts";
 import { compareNames } from "../../plan/review/device-ranges.ts";
 import { type Subjects, isPartOf } from "../../plan/state/expected-state.ts";
 import { PrefixNames } from "../../plan/state/prefix-names.ts";
-import { MOST_NEIGHBORS, type SharedReach, ownReach, sharedReach } from "../../plan/state/reach.ts";
+import { MOST_NEIGHBORS, type SharedReach, isSamePort, ownReach, sharedReach } from "../../plan/state/reach.ts";
 import { statedOn } from "../../plan/state/stated-losses.ts";
 import { type Link, type LinkEnd, type LinkedDevice, isLoopback, withoutLength } from "../links/find-links.ts";
 import { sessionOf } from "./change-reach.ts";
@@ -25,6 +25,8 @@ export interface Surroundings {
   readonly name: string;
   /** Ids. Only a checked device has them. */
   readonly neighbors: readonly string[];
+  /** Those of them that change the other end of a link together with it. Absent if there are none. */
+  readonly partners?: readonly string[] | undefined;
   /** Its ends of those links. */
   readonly ports: readonly string[];
   /** The ids of the devices at the other ends, by their addresses. */
@@ -58,6 +60,7 @@ interface Network {
 
 interface Draft extends Pick<Surroundings, "name"> {
   readonly neighbors: Set<string>;
+  readonly partners: Set<string>;
   readonly ports: Set<string>;
   readonly peers: Map<string, string>;
   readonly interfaces: Set<string>;
@@ -75,6 +78,7 @@ export function neighborhoodOf(
     getOrCreate(drafts, device, () => ({
       name,
       neighbors: new Set(),
+      partners: new Set(),
       ports: new Set(),
       peers: new Map(),
       interfaces: new Set(),
@@ -84,6 +88,8 @@ export function neighborhoodOf(
   const prefixes = new Set<string>();
   for (const { kind, near, far } of links) {
     draftOf(near).neighbors.add(far.device);
+    if (kind !== "bgp" && [near, far].every((end) => changesAtOnce(end, checked.get(end.device))))
+      draftOf(near).partners.add(far.device);
     const isDown = [near, far].some((end) => mayGoDown(end, checked.get(end.device), expectLoss));
     for (const [own, other] of [
       [near, far],
@@ -134,6 +140,12 @@ export function neighborsOf(
   return { read: sorted.slice(0, MOST_NEIGHBORS), unchecked: sorted.slice(MOST_NEIGHBORS) };
 }
 
+/** With in-band management, the write to the other end could cut Tenure's session in the middle of its own. */
+function changesAtOnce({ port }: LinkEnd, change: CheckedDevice | undefined): boolean {
+  const { ports = [], isInBand = false } = change?.reach ?? {};
+  return !isInBand && ports.some((name) => isSamePort(name, port.name));
+}
+
 /** A subnet for two addresses is a link's own, also if its far end is not managed. A larger one may have hosts. */
 function transitPrefixes(device: LinkedDevice | undefined, { interfaces }: Subjects): readonly string[] {
   const isPointToPoint = (address: string): boolean =>
@@ -162,7 +174,7 @@ function prefixesOf(address: string): readonly string[] {
 }
 
 function surroundingsOf(
-  { name, neighbors, ports, peers, interfaces, sessions, stated }: Draft,
+  { name, neighbors, partners, ports, peers, interfaces, sessions, stated }: Draft,
   device: LinkedDevice | undefined,
   change: CheckedDevice | undefined,
 ): Surroundings {
@@ -175,6 +187,7 @@ function surroundingsOf(
   return {
     name,
     neighbors: [...neighbors].sort(),
+    ...(partners.size > 0 && { partners: [...partners].sort() }),
     ports: [...ports].sort(),
     peers: Object.fromEntries(peers),
     externalAs: [...new Set(externalAs)],

@@ -23,8 +23,9 @@ export interface CabledPorts {
   readonly isSeen: boolean;
 }
 
-/** The switch of a management network would be the neighbor of every device. */
-const MANAGEMENT_PORT = /^(?:mgmt|management|fxp)/iu;
+export function isManagementPort(name: string): boolean {
+  return /^(?:mgmt|management|fxp)/iu.test(name);
+}
 
 /** Each pair appears once from each end. */
 export function cabledPorts(cables: readonly Cable[], devices: readonly LinkedDevice[]): readonly CabledPorts[] {
@@ -56,7 +57,8 @@ function configuredPort(end: CableEnd, devices: ReadonlyMap<string, LinkedDevice
   const plain = ports.map((port) => ({ device, port, physical: port.name }));
   const isMeant = ({ physical }: CabledPort): boolean => isSameInterface(end.port, physical);
   const found = only(members.some(isMeant) ? members.filter(isMeant) : plain.filter(isMeant));
-  return found === undefined || MANAGEMENT_PORT.test(found.physical) ? undefined : found;
+  // The switch of a management network would be the neighbor of every device.
+  return found === undefined || isManagementPort(found.physical) ? undefined : found;
 }
 
 function plugKey({ device, physical }: CabledPort): string {

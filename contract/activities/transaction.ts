@@ -52,6 +52,8 @@ export interface Participant {
   readonly sharesLosses?: true | undefined;
   /** Its plan says what the change could harm, which those of releases up to 0.30 do not. */
   readonly hasReach?: true | undefined;
+  /** The devices with the same value are written and compensated at once. Releases up to 0.30 have no groups. */
+  readonly linkGroup?: string | undefined;
   /** Device tests: the plan saves the device. */
   readonly isSaved?: boolean;
 }

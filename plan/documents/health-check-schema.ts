@@ -88,6 +88,10 @@ export const reach = z.strictObject({
     "It makes an OSPF area a stub or an NSSA, in which a default route replaces other routes.",
   ),
   movesRoutes: optional(marker, "Routes may change, so the tables need time to settle."),
+  isInBand: optional(
+    marker,
+    "Tenure reaches the device through its routed ports, or the change touches management access.",
+  ),
 });
 
 /** The comparison of a device's state tables before and after the change. */

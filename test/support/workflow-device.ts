@@ -25,7 +25,7 @@ export class FakeDevice {
   running = "before";
   commitClass: CommitClass = "two-phase";
   health: CheckTiming | undefined;
-  stateFacts: Pick<DeviceProgress, "stateTiming" | "stateReport" | "witnessReports" | "savesOnly"> = {};
+  stateFacts: Pick<DeviceProgress, "stateTiming" | "stateReport" | "witnessReports" | "savesOnly" | "linkGroup"> = {};
   /** A pending confirmed commit. */
   pending: { readonly before: string } | undefined;
   readonly #scripts = new Map<DeviceStep, Script[]>();

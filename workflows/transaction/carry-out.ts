@@ -19,6 +19,7 @@ import {
 import { isHistoryFull } from "../fleet/history-limit.ts";
 import { named } from "../display/ui-text.ts";
 import { hasPatch } from "../patches.ts";
+import { undoSteps } from "./write-order.ts";
 
 /** After this many failed attempts a device is quarantined and its lock freed. The attempts go on. */
 const ATTEMPTS_UNDER_LOCK = 3;
@@ -68,14 +69,16 @@ export async function carryOut(
     }
     guarded = [];
   };
-  for (const batch of batchesOf(runs.filter(isCompensated).reverse())) {
-    enterPhase(state, batch, "compensating");
-    const attempt = attemptBatch(state, batch);
-    const isPrompt = runs.length === 1 || !hasPatch("prompt-undo") || (await endsPromptly(attempt, batch));
-    if (isPrompt) work.push(followUp(resolving, batch, await attempt));
-    else {
-      work.push(attempt.then((first) => followUp(resolving, batch, first)));
-      resolveGuarded();
+  for (const step of undoSteps(runs.filter(isCompensated))) {
+    enterPhase(state, step.flat(), "compensating");
+    const attempts = step.map((batch) => ({ batch, attempt: attemptBatch(state, batch) }));
+    for (const { batch, attempt } of attempts) {
+      const isPrompt = runs.length === 1 || !hasPatch("prompt-undo") || (await endsPromptly(attempt, batch));
+      if (isPrompt) work.push(followUp(resolving, batch, await attempt));
+      else {
+        work.push(attempt.then((first) => followUp(resolving, batch, first)));
+        resolveGuarded();
+      }
     }
   }
   resolveGuarded();

@@ -23,6 +23,7 @@ import { deviceReason } from "../../plan/review/reason.ts";
 import { hasPatch } from "../patches.ts";
 import { MARGIN_MS, readStateBefore, reportStateAfter } from "./state-report.ts";
 import { compareWitnesses } from "./witnesses.ts";
+import { writeSteps } from "./write-order.ts";
 
 interface Step {
   readonly verb: string;
@@ -104,8 +105,9 @@ export async function writeAll(state: TransactionState, token: number): Promise<
   await runStep(pass, PREPARE, ofClass("two-phase"));
   await runStep(pass, VERIFY, ofClass("two-phase"));
   for (const group of [ofClass("self-guarded"), ofClass("direct")]) {
-    await runStep(pass, WRITE, group.slice(0, 1));
-    await runStep(pass, WRITE, group.slice(1));
+    const [first, rest] = writeSteps(group);
+    await runStep(pass, WRITE, first);
+    await runStep(pass, WRITE, rest);
   }
   // A later write may have cut off a device that was verified earlier.
   const hasCommitted = ofClass("two-phase").length < writing.length;

@@ -10,6 +10,7 @@ import { type ReachInputs, changeReach } from "../../../analysis/health/change-r
 import { changedSettings } from "../../../analysis/health/changed-settings.ts";
 import { subjectsDown } from "../../../analysis/health/expected-state.ts";
 import { differingSettings } from "../../../analysis/health/group-settings.ts";
+import { isManagedInBand } from "../../../analysis/health/in-band.ts";
 import { readFacts } from "../../../analysis/links/read-facts.ts";
 import type { PlanOptions } from "../../../contract/workflows.ts";
 import type { DevicePlan } from "../../../plan/section/plan-device.ts";
@@ -20,6 +21,8 @@ import { hasTables } from "./read-tables.ts";
 interface SectionChange extends PlannedChange, Pick<DevicePlan, "routing" | "filters" | "effects"> {
   readonly decisionMs: number;
   readonly operations: readonly Operation[];
+  /** The address that Tenure's session leads to. */
+  readonly address: string | undefined;
   /** Undefined for a plan that gets no default check, and none of its rules. */
   readonly stateCheck: PlanOptions["stateCheck"];
   readonly isDrain: PlanOptions["isDrain"];
@@ -78,7 +81,7 @@ function checkedState(
   return {
     ...state,
     ...mark,
-    reach,
+    reach: isManagedInBand(change, change.operations, change.address) ? { ...reach, isInBand: true } : reach,
     ...(isFixed && { fixedHold: true }),
     ...(change.isDrain && { isDrain: true }),
   };

@@ -15,6 +15,7 @@ import { longestTiming } from "../../../plan/documents/health-check.ts";
 import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import { isPrefixStatement } from "../../../plan/state/stated-losses.ts";
 import type { ServerContext } from "../../inventory/server-context.ts";
+import { withLinkGroups } from "./link-groups.ts";
 import { contentsOf } from "./record-outcomes.ts";
 import { entriesFor } from "../../../graph/documents/shared-documents.ts";
 import { planContents } from "../../base/stored/stored-plan.ts";
@@ -44,6 +45,7 @@ export function participantOf(progress: DeviceProgress): Participant {
     commitClass,
     operations,
     health,
+    linkGroup: progress.linkGroup,
     ...(stateTiming && {
       stateTiming,
       checksState: stateReport?.checked,
@@ -144,10 +146,11 @@ async function openTransaction(
     });
   }
   // Neither a device test nor recovery compares state.
+  const terms = input.test === undefined && known === undefined ? await planTerms(context, input) : undefined;
   const all =
-    input.test === undefined && known === undefined
-      ? await withStateReports(context.store, input.plan, opened, await planTerms(context, input))
-      : opened.map(({ progress }) => progress);
+    terms === undefined
+      ? opened.map(({ progress }) => progress)
+      : withLinkGroups(await withStateReports(context.store, input.plan, opened, terms), terms.neighborhood);
   const devices = Object.fromEntries(all.map((progress) => [progress.device, progress]));
   const decided = known === undefined ? undefined : await context.store.decision(input.transaction);
   await context.store.transactions.open({

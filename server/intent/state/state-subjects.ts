@@ -96,7 +96,7 @@ async function storeListed(
 }
 
 /** A device's own reads cannot tell a rejected prefix from a withdrawn one. */
-function withPolicies({ policies = [], ...reach }: Reach): Reach {
+function withPolicies({ policies = [], isInBand: _isInBand, ...reach }: Reach): Reach {
   return { ...reach, filters: [...reach.filters, ...policies] };
 }
 

@@ -171,6 +171,38 @@ describe.concurrent("all-or-nothing", () => {
     expect(outcomesOf(result)).toEqual(["a compensated", "b compensated", "c compensated", "d rolled-back"]);
   });
 
+  /** Each device answers `step` only when all have been asked. */
+  function requireAtOnce(step, ids: readonly string[]): void {
+    const asked = new Set<string>();
+    for (const id of ids)
+      device(id).next(step, async (proceed) => {
+        asked.add(id);
+        const end = Date.now() + 4_000;
+        await until("the other end is asked", () => asked.size === ids.length || Date.now() > end);
+        environment.world.log.push(`${asked.size === ids.length ? "together" : "alone"} ${step} ${id}`);
+        return proceed();
+      });
+  }
+
+  test.each([
+    ["pair", ["a", "b"], ["a", "b"], undefined],
+    ["beside", ["a", "b", "c"], ["a", "b"], "c"],
+    ["ring", ["a", "b", "c"], ["a", "b", "c"], "a"],
+  ])("the ends of a link are written and undone at once: %s", async (name, devices, linked, first) => {
+    const idsOf = (names: readonly string[]) => names.map((each) => `${name}-${each}`);
+    for (const id of idsOf(devices)) device(id).commitClass = "direct";
+    for (const id of idsOf(linked)) device(id).stateFacts = { linkGroup: `${name}-a` };
+    const rest = linked.filter((each) => each !== first);
+    requireAtOnce("prepare", idsOf(rest));
+    requireAtOnce("cancel", idsOf(linked));
+    device(`${name}-b`).next("verify", () => ({ kind: "failed", message: "no" }));
+    const result = await (await approved({ name, devices })).result();
+    expect(outcomesOf(result)).toEqual(devices.map((each) => `${each} compensated`));
+    const log = environment.world.logOf(name);
+    expect(log.filter((line) => line.startsWith("together"))).toHaveLength(rest.length + linked.length);
+    if (first !== undefined) expect(log.find((line) => line.includes("prepare"))).toBe(`prepare ${first}`);
+  });
+
   test("case 171: a device that lost the change during the health checks aborts the transaction", async () => {
     const rebooted = device("reboot-r1");
     rebooted.health = { delaySeconds: 0, settleSeconds: 10 };

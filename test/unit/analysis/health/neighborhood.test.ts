@@ -8,6 +8,7 @@ import { stateFailures, stateReportLines } from "../../../../plan/state/state-te
 import { planTerms } from "../../../../plan/review/header-review.ts";
 import { planNeighbors } from "../../../../server/delivery/plans/planning/plan-neighbors.ts";
 import { changeDifferences } from "../../../../server/delivery/plans/carry/compare-changes.ts";
+import { withLinkGroups } from "../../../../server/delivery/transactions/link-groups.ts";
 import { withStateReports } from "../../../../server/intent/state/state-subjects.ts";
 
 const port = (name, address) => ({ name, enabled: true, addresses: [address] });
@@ -132,4 +133,20 @@ test("an approval covers fewer expected losses, but no further one", () => {
   const parts = (losses) => ({ common: new Map(), devices: new Map(), losses });
   expect(changeDifferences(parts(["core on e2"]), parts([]))).toEqual([]);
   expect(changeDifferences(parts([]), parts(["core on e2"]))).toEqual(["it expects further losses: core on e2"]);
+});
+
+const editing = (ports, more = {}) => ({ ...change({}), reach: { ports, cuts: [], filters: [], severs: [], ...more } });
+
+test.each([
+  ["both change their end", editing(["core"]), "direct", ["e1", "e1"]],
+  ["one changes another port", editing(["lan"]), "direct", [undefined, undefined]],
+  ["one is managed in band", editing(["core"], { isInBand: true }), "direct", [undefined, undefined]],
+  ["their commit classes differ", editing(["core"]), "self-guarded", [undefined, undefined]],
+])("which neighbors are written at once: %s", (_, e1, commitClass, groups) => {
+  const devices = [
+    { device: "e1", commitClass },
+    { device: "e2", commitClass: "direct" },
+  ];
+  const grouped = withLinkGroups(devices, neighborhood({ e1, e2: editing(["core"]) }));
+  expect(grouped.map(({ linkGroup }) => linkGroup)).toEqual(groups);
 });

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { changeReach } from "../../../../analysis/health/change-reach.ts";
 import { changedSettings } from "../../../../analysis/health/changed-settings.ts";
 import { differingSettings } from "../../../../analysis/health/group-settings.ts";
+import { isManagedInBand } from "../../../../analysis/health/in-band.ts";
 import { newSubnets, stubbedSources } from "../../../../analysis/health/removals.ts";
 import { readFacts } from "../../../../analysis/links/read-facts.ts";
 import { planLosses } from "../../../../plan/filters/route-warnings.ts";
@@ -139,4 +140,14 @@ describe("a peer that joins a group", () => {
     expect(joining("distribute-list 10 in").filters).toContain(PEER);
     expect(joining("route-map IN in", "\n bgp listen range 10.0.0.0/8 peer-group G").filters).toContain(PEER);
   });
+});
+
+test.each([
+  ["10.255.0.1", [], true],
+  ["192.0.2.1", [], false],
+  ["198.51.100.1", [], false],
+  ["192.0.2.1", [{ impact: "management-path" }], true],
+])("a session to %s with the operations %j is in band: %s", (address, operations, isInBand) => {
+  const text = "interface lo\n ip address 10.255.0.1/32\nexit\ninterface mgmt0\n ip address 192.0.2.1/24\nexit\n";
+  expect(isManagedInBand({ profile, before: read(text) }, operations, address)).toBe(isInBand);
 });
