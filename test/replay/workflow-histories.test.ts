@@ -18,6 +18,7 @@ const OLD_BRANCHES: Readonly<Record<keyof typeof PATCHES, string>> = {
   "all-unreachable": "plan-and-apply-first-unreachable",
   "final-phase": "change-service-plan",
   "full-batches": "apply-transaction-small-batches",
+  "merged-steps": "apply-transaction-unmerged",
   "one-loop": "plan-and-apply-per-device-by-signal",
   "paged-reads": "check-drift-unpaged",
   "prompt-undo": "apply-transaction-undo-without-limit",

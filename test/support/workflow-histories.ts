@@ -288,6 +288,15 @@ const patches: Case = async (environment) => {
   };
 };
 
+/** The steps of eleven devices are merged, and one of them is slow. */
+const merged: Case = async (environment) => {
+  const { world } = environment;
+  world.device("eleven-r5").next("confirm", (proceed) => pause(2500).then(proceed));
+  const source = { devices: deviceIds("eleven", 11) };
+  await (await environment.approvedPlan(planInput({ name: "eleven", devices: [], source }))).result();
+  return { "apply-transaction-merged": "apply/eleven" };
+};
+
 const HOUR_MS = 3_600_000;
 
 /** A plan waits for its calendar, and a rollout for that of its second device. A changed calendar shortens both waits. */
@@ -485,6 +494,7 @@ const cases: readonly Case[] = [
   retried,
   reported,
   patches,
+  merged,
   calendars,
   missedWindows,
   carried,

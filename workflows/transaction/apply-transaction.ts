@@ -27,6 +27,7 @@ import { keywordList } from "../keyword-list.ts";
 import { uncancellable } from "../uncancellable.ts";
 import { acquireLocks } from "../with-locks.ts";
 import { awaitReturn } from "./await-return.ts";
+import { mergeActivities } from "./batches.ts";
 import { carryOut } from "./carry-out.ts";
 import { writeAll } from "./forward-steps.ts";
 import { type TransactionState, enterStep, isAborting, newRun, newState, CANCELLED } from "./transaction-state.ts";
@@ -46,6 +47,7 @@ export async function applyTransaction({
     TenurePlan: [input.plan],
     TenureDevice: keywordList(input.devices.map(({ device }) => device)),
   });
+  mergeActivities(input.devices.length);
   const run = async (): Promise<ApplyTransactionResult> => {
     const result = await runTransaction(state, input);
     if (state.awaitsReturn) await awaitReturn(state, () => state.abort === CANCELLED);

@@ -167,6 +167,22 @@ test("a slow and a locked device hold up the next batch but not their own, and a
   expect(world.locked()).toEqual(["other holds"]);
 });
 
+test("a transaction of 20 devices merges their steps, and a slow confirm keeps no other device locked", async () => {
+  const ids = deviceIds("twenty", 20);
+  const reply = gate();
+  world.device("twenty-r1").next("confirm", (proceed) => reply.opened.then(proceed));
+  const plan = await environment.approvedPlan(planInput({ name: "twenty", devices: [], source: { devices: ids } }));
+  const lockedDevices = (): readonly string[] =>
+    world.transactions.locks
+      .list()
+      .holders.flatMap(({ request }) => request.keys)
+      .filter((key) => key.startsWith("device/twenty"));
+  await eventually("the others are unlocked", () => lockedDevices().join() === "device/twenty-r1" || undefined);
+  reply.open();
+  expect(await plan.result()).toMatchObject({ state: "applied" });
+  expect((await activitiesOf("apply/twenty")).flat().length).toBeLessThan(ids.length);
+});
+
 test("a device counts as failed while it is still being rolled back", async () => {
   const ids = deviceIds("undo", 101);
   const rollback = gate();
