@@ -40,8 +40,9 @@ type Side = "before" | "after";
 export function linkProblems(network: PlannedNetwork): readonly LinkProblem[] {
   const broken = new Set<string>();
   const problems: LinkProblem[] = [];
+  const links = distinctLinks(network);
   // The links of ports come first, so that a session is not reported beside the link that carries it.
-  for (const link of distinctLinks(network)) {
+  for (const link of links) {
     const ports = keyOf(link, ({ port }) => port.name);
     if (broken.has(ports)) continue;
     const { mismatches, isParted } = mismatchesOf(network, link);
@@ -49,7 +50,7 @@ export function linkProblems(network: PlannedNetwork): readonly LinkProblem[] {
     for (const [protocol, same] of Map.groupBy(mismatches, (each) => each.protocol))
       problems.push(problemOf(network, link, { protocol, mismatches: same, isParted }));
   }
-  const warnings = [...endWarnings(network), ...deviceWarnings(network)];
+  const warnings = [...endWarnings(network, links), ...deviceWarnings(network)];
   return [...problems, ...warnings.map((problem) => ({ problem }))];
 }
 
@@ -59,8 +60,8 @@ function distinctLinks({ links }: PlannedNetwork): readonly Link[] {
   return groupBy(links, (link) => keyOf(link, nameOf)).map(([first]) => first);
 }
 
-function endWarnings(network: PlannedNetwork): readonly string[] {
-  const ofPorts = distinctLinks(network).filter(({ kind }) => kind !== "bgp");
+function endWarnings(network: PlannedNetwork, links: readonly Link[]): readonly string[] {
+  const ofPorts = links.filter(({ kind }) => kind !== "bgp");
   return ofPorts.flatMap((link) => {
     const before = endsOf(network, link, "before");
     const after = endsOf(network, link, "after");

@@ -49,9 +49,8 @@ export function subjectOf(protocol: Protocol | undefined): string {
 /** The mismatches of `after` that `before` does not have. Where the link itself breaks, its protocols are left out. */
 export function addedMismatches(kind: Link["kind"], before: Ends, after: Ends): readonly Mismatch[] {
   const added = RULES[kind].flatMap(({ compare, ...harm }): readonly Mismatch[] => {
-    if (compare(before, before) !== undefined) return [];
     const found = compare(after, before);
-    return found === undefined ? [] : [{ ...harm, ...found }];
+    return found === undefined || compare(before, before) !== undefined ? [] : [{ ...harm, ...found }];
   });
   const ofLink = added.filter(({ protocol }) => protocol === undefined);
   return ofLink.length > 0 ? ofLink : added;

@@ -13,10 +13,16 @@ interface Holder {
   readonly address: string;
 }
 
-type Holders = ReadonlyMap<string, readonly Holder[]>;
+/** By address. */
+type Holders = (address: string) => readonly Holder[];
 
+/** Most plans add no address, and ask for none. */
 export function addressHolders(devices: readonly LinkedDevice[]): Holders {
-  return Map.groupBy(devices.flatMap(heldBy), ({ address }) => address);
+  let byAddress: ReadonlyMap<string, readonly Holder[]> | undefined;
+  return (address) => {
+    byAddress ??= Map.groupBy(devices.flatMap(heldBy), (each) => each.address);
+    return byAddress.get(address) ?? [];
+  };
 }
 
 function heldBy({ device, name, facts }: LinkedDevice): readonly Holder[] {
@@ -34,8 +40,9 @@ export function duplicateWarnings(
   if (links.length === 0) return [];
   const had = new Set(heldBy({ device, name, facts: before }).map(({ address }) => address));
   return heldBy({ device, name, facts: after }).flatMap(({ port, address }) => {
-    const [other, ...more] = holders.get(address)?.filter((each) => each.device !== device) ?? [];
-    if (had.has(address) || other === undefined || more.length > 0) return [];
+    if (had.has(address)) return [];
+    const [other, ...more] = holders(address).filter((each) => each.device !== device);
+    if (other === undefined || more.length > 0) return [];
     const isFarEnd = links.some(
       ({ kind, near, far }) => kind !== "bgp" && near.port.name === port && far.device === other.device,
     );

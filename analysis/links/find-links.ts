@@ -35,14 +35,16 @@ export interface Link {
 
 interface Holder extends LinkEnd {
   readonly addresses: readonly [string];
+  /** The address without its length. */
+  readonly host: string;
   readonly subnet: string;
   readonly hidesVrfs: boolean;
 }
 
-type AddressInSubnet = Readonly<Record<"address" | "subnet", string>>;
+type PortAddress = Readonly<Record<"address" | "host" | "subnet", string>>;
 
 /** The facts of a neighbor serve many plans. */
-const SUBNETS = new WeakMap<PortFacts, readonly AddressInSubnet[]>();
+const ADDRESSES = new WeakMap<PortFacts, readonly PortAddress[]>();
 
 interface Pair {
   readonly near: Holder;
@@ -59,9 +61,20 @@ export function findLinks(
   crowded: ReadonlySet<string> = new Set(),
   cables: readonly Cable[] = [],
 ): readonly Link[] {
-  const holders = devices.flatMap(holdersOn).filter((holder) => !isCrowded(addressOf(holder), crowded));
-  const portLinks = joined(subnetLinks(holders, crowded), cableLinks(cables, devices));
-  const links = [...portLinks, ...sessions(devices, holders), ...unnumberedSessions(devices, portLinks)];
+  // Most addresses of a neighbor belong to none of these links.
+  const ownFacts = devices.filter(({ device }) => own.has(device)).map(({ facts }) => facts);
+  const ownAddresses = ownFacts.flatMap(({ ports }) => ports.flatMap(addressesOn));
+  const subnets = new Set(ownAddresses.map(({ subnet }) => subnet));
+  const hosts = new Set(ownAddresses.map(({ host }) => host));
+  for (const { address } of ownFacts.flatMap(({ peers }) => peers)) hosts.add(address);
+  const holdersOf = (isWanted: (address: PortAddress) => boolean): readonly Holder[] =>
+    devices.flatMap((device) => holdersOn(device, (each) => isWanted(each) && !isCrowded(each.host, crowded)));
+
+  const inSubnets = holdersOf(({ subnet }) => subnets.has(subnet));
+  const portLinks = joined(subnetLinks(inSubnets, crowded), cableLinks(cables, devices));
+  const peerAddresses = new Set(devices.flatMap(({ facts }) => facts.peers.map(({ address }) => address)));
+  const ofPeers = holdersOf(({ host }) => hosts.has(host) && peerAddresses.has(host));
+  const links = [...portLinks, ...sessions(devices, ofPeers), ...unnumberedSessions(devices, portLinks)];
   return links.filter(({ near }) => own.has(near.device));
 }
 
@@ -78,26 +91,29 @@ function isCrowded(prefix: string, crowded: ReadonlySet<string>): boolean {
   return crowded.size > 0 && crowded.has(searchKey(prefix));
 }
 
-function holdersOn({ device, name, facts }: LinkedDevice): readonly Holder[] {
+function holdersOn(
+  { device, name, facts }: LinkedDevice,
+  isWanted: (address: PortAddress) => boolean,
+): readonly Holder[] {
   const hidesVrfs = facts.hidesVrfs === true;
-  return facts.ports.flatMap((port) =>
-    subnetsOf(port).map(
-      ({ address, subnet }): Holder => ({ device, name, port, addresses: [address], subnet, hidesVrfs }),
-    ),
+  const holders: Holder[] = [];
+  for (const port of facts.ports)
+    for (const { address, host, subnet } of addressesOn(port).filter(isWanted))
+      holders.push({ device, name, port, addresses: [address], host, subnet, hidesVrfs });
+  return holders;
+}
+
+function addressesOn(port: PortFacts): readonly PortAddress[] {
+  return getOrCreate(ADDRESSES, port, () =>
+    port.addresses.map((address) => ({ address, host: withoutLength(address), subnet: canonicalPrefix(address) })),
   );
 }
 
-function subnetsOf(port: PortFacts): readonly AddressInSubnet[] {
-  return getOrCreate(SUBNETS, port, () =>
-    port.addresses.map((address) => ({ address, subnet: canonicalPrefix(address) })),
-  );
+function addressOf({ host }: Holder): string {
+  return host;
 }
 
-function addressOf({ addresses }: Holder): string {
-  return withoutLength(addresses[0]);
-}
-
-function endOf({ subnet: _subnet, hidesVrfs: _hidesVrfs, ...end }: Holder): LinkEnd {
+function endOf({ host: _host, subnet: _subnet, hidesVrfs: _hidesVrfs, ...end }: Holder): LinkEnd {
   return end;
 }
 

@@ -1,18 +1,27 @@
 /** IP addresses as strings of bits. */
 
+const OCTET_BITS: readonly string[] = Array.from({ length: 256 }, (_, octet) => partBits(octet, 8));
+
 /** Of a valid address. */
 export function addressBits(address: string): string {
-  const bits = (parts: readonly string[], radix: number, width: number): string =>
-    parts.map((part) => Number.parseInt(part, radix).toString(2).padStart(width, "0")).join("");
-  if (!address.includes(":")) return bits(address.split("."), 10, 8);
+  if (!address.includes(":")) return address.split(".").map(octetBits).join("");
   const [head = "", tail = ""] = address.split("::").map((half) =>
     half
       .split(":")
       .filter((group) => group !== "")
-      .map((group) => (group.includes(".") ? addressBits(group) : bits([group], 16, 16)))
+      .map((group) => (group.includes(".") ? addressBits(group) : partBits(Number.parseInt(group, 16), 16)))
       .join(""),
   );
   return head.padEnd(128 - tail.length, "0") + tail;
+}
+
+function octetBits(text: string): string {
+  const octet = Number.parseInt(text, 10);
+  return OCTET_BITS[octet] ?? partBits(octet, 8);
+}
+
+function partBits(value: number, width: number): string {
+  return value.toString(2).padStart(width, "0");
 }
 
 /** `inner` is an address or a prefix. */
