@@ -23,6 +23,7 @@ import { rollbackDeadline } from "../../inventory/transactions/device-progress.t
 import type { OpenDevice } from "../../../graph/transactions/transaction-journal.ts";
 import { reasonFacts, reasonsLine } from "../../../plan/review/reason.ts";
 import { writeStoppedBy } from "../plans/guards.ts";
+import { awaitOtherEnds } from "./other-ends.ts";
 import { timestampText } from "../../../plan/text/time-text.ts";
 
 /** How long a step of an open transaction waits for a graph that is being opened or rebuilt. */
@@ -30,6 +31,7 @@ export const GRAPH_PATIENCE_MS = 3_000;
 
 export async function askFence(store: GraphStore, question: FenceQuestion): Promise<JobAnswer> {
   const { transaction, device, token, write } = question;
+  await awaitOtherEnds(store.transactions, question);
   const record = store.transactions.find(transaction);
   const progress = record?.devices[device];
   const asked = record && progress && { record, progress };
