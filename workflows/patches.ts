@@ -11,7 +11,7 @@ export const PATCHES = {
   "all-unreachable": "refuses an all-or-nothing plan at the first device that it cannot reach",
   "final-phase": "does not show the final state of its plan in a search attribute",
   "full-batches": "uses smaller batches, and waits for a slow one without a limit",
-  "merged-steps": "gives each of up to 20 devices its own activities in a transaction",
+  "merged-steps": "gives each of up to 20 devices its own activities, in planning and in a transaction",
   "one-loop": "applies a small per-device plan with a child for each device (plan/legacy-per-device.ts)",
   "paged-reads": "reads a long list of devices without a child workflow",
   "prompt-undo": "waits for each compensation without a limit",

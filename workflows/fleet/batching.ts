@@ -14,13 +14,16 @@ import {
   sleep,
 } from "@temporalio/workflow";
 import { BATCH_RESULTS_SIGNAL, type BatchActivities, type CallResult } from "../../contract/activities/batch.ts";
-import { chunksOf } from "../../contract/list.ts";
+import { MAX_INLINE, chunksOf } from "../../contract/list.ts";
 import { backoffMs } from "../backoff.ts";
 import { isUnserved } from "../failure-text.ts";
 import { attemptText, named } from "../display/ui-text.ts";
+import { hasPatch } from "../patches.ts";
 import { untilIdle } from "../until-idle.ts";
 
 export const BATCH_SIZE = 25;
+/** Up to this many devices, each has its own rows in Temporal's timeline. */
+const MAX_UNMERGED = 10;
 
 /** `alone`: there was no other call to merge it with. */
 type Answer = { readonly value: unknown } | { readonly error: unknown } | "alone";
@@ -38,6 +41,25 @@ export function enableBatching(): void {
   setHandler(defineSignal<[unknown]>(BATCH_RESULTS_SIGNAL), (results) => {
     if (Array.isArray(results)) deliver(results.filter(isCallResult));
   });
+}
+
+/**
+ * For the reads or the transaction of a plan. An activity for each device and step costs more than the work on small
+ * devices. A longer list is batched in any case.
+ */
+export function isWorthMerging(devices: number): boolean {
+  return devices > MAX_UNMERGED && devices <= MAX_INLINE && hasPatch("merged-steps");
+}
+
+/** Merges the calls of one part of a workflow. A cancel abandons the work, so it must hold no lock. */
+export async function withBatching<T>(work: () => Promise<T>): Promise<T> {
+  const wasEnabled = state.enabled;
+  enableBatching();
+  try {
+    return await Promise.race([work(), CancellationScope.current().cancelRequested]);
+  } finally {
+    state.enabled = wasEnabled;
+  }
 }
 
 export function isBatching(): boolean {

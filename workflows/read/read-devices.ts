@@ -12,7 +12,7 @@ import { type List, isStored } from "../../contract/list.ts";
 import { DEVICES_READ_QUERY, type DevicesRead } from "../../contract/workflows/read-progress.ts";
 import { workflowId } from "../../contract/workflows.ts";
 import type { ReadDevicesInput, ReadJob, ReadResult, ReadResults } from "../../contract/workflows/fleet.ts";
-import { enableBatching } from "../fleet/batching.ts";
+import { enableBatching, isWorthMerging, withBatching } from "../fleet/batching.ts";
 import { PAGE_TASK_TIMEOUT, appendAll, readPage, workOnPage } from "../fleet/pages.ts";
 import { DEVICE_WINDOW, inWindows } from "../in-windows.ts";
 import { checkDevice } from "./check-device.ts";
@@ -36,7 +36,9 @@ export async function readEach(job: ReadJob, list: List<string>): Promise<List<R
       workflowTaskTimeout: PAGE_TASK_TIMEOUT,
       staticSummary: `read ${String(devices.length)} devices`,
     });
-  return inWindows(devices, DEVICE_WINDOW, reader({ job, devices, results: [] }));
+  const read = (): Promise<List<ReadResult>> =>
+    inWindows(devices, DEVICE_WINDOW, reader({ job, devices, results: [] }));
+  return job.kind === "plan" && isWorthMerging(devices.length) ? withBatching(read) : read();
 }
 
 export async function readDevices(input: ReadDevicesInput): Promise<List<ReadResult>> {

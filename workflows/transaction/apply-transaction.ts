@@ -23,11 +23,11 @@ import { compareText } from "../../model/compare-text.ts";
 import { transactionControl } from "../activity-proxies.ts";
 import { type ClockOffset, clockOffset, serverAheadMs, workflowNow } from "../clock.ts";
 import { failureText } from "../failure-text.ts";
+import { enableBatching, isWorthMerging } from "../fleet/batching.ts";
 import { keywordList } from "../keyword-list.ts";
 import { uncancellable } from "../uncancellable.ts";
 import { acquireLocks } from "../with-locks.ts";
 import { awaitReturn } from "./await-return.ts";
-import { mergeActivities } from "./batches.ts";
 import { carryOut } from "./carry-out.ts";
 import { writeAll } from "./forward-steps.ts";
 import { type TransactionState, enterStep, isAborting, newRun, newState, CANCELLED } from "./transaction-state.ts";
@@ -47,7 +47,7 @@ export async function applyTransaction({
     TenurePlan: [input.plan],
     TenureDevice: keywordList(input.devices.map(({ device }) => device)),
   });
-  mergeActivities(input.devices.length);
+  if (isWorthMerging(input.devices.length)) enableBatching();
   const run = async (): Promise<ApplyTransactionResult> => {
     const result = await runTransaction(state, input);
     if (state.awaitsReturn) await awaitReturn(state, () => state.abort === CANCELLED);

@@ -5,20 +5,12 @@ import { writeTo } from "../activity-proxies.ts";
 import { DEVICE_WINDOW } from "../in-windows.ts";
 import type { DeviceRun, TransactionState } from "./transaction-state.ts";
 import { MAX_INLINE, chunksOf } from "../../contract/list.ts";
-import { BATCH_SIZE, enableBatching } from "../fleet/batching.ts";
+import { BATCH_SIZE } from "../fleet/batching.ts";
 import { attemptText, named } from "../display/ui-text.ts";
 import { hasPatch } from "../patches.ts";
 
 /** After this time, a batch that is confirming or undoing no longer counts against the window. */
 const SLOW_BATCH_MS = 10_000;
-
-/** Up to this many devices, each has its own rows in Temporal's timeline. */
-const MAX_UNMERGED = 10;
-
-/** An activity for each device and step costs more than the work on small devices. A larger transaction has batches. */
-export function mergeActivities(devices: number): void {
-  if (devices > MAX_UNMERGED && devices <= MAX_INLINE && hasPatch("merged-steps")) enableBatching();
-}
 
 /** A batch goes to the workers of one site. */
 export function batchesOf(runs: readonly DeviceRun[]): readonly (readonly DeviceRun[])[] {

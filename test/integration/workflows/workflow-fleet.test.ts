@@ -180,7 +180,24 @@ test("a transaction of 20 devices merges their steps, and a slow confirm keeps n
   await eventually("the others are unlocked", () => lockedDevices().join() === "device/twenty-r1" || undefined);
   reply.open();
   expect(await plan.result()).toMatchObject({ state: "applied" });
-  expect((await activitiesOf("apply/twenty")).flat().length).toBeLessThan(ids.length);
+  for (const workflow of ["plan/twenty", "apply/twenty"])
+    expect((await activitiesOf(workflow)).flat().length).toBeLessThan(ids.length);
+});
+
+test("a cancel does not wait for the merged reads of a plan", async () => {
+  const ids = deviceIds("stuck", 11);
+  const asked = gate();
+  const reply = gate();
+  world.device("stuck-r1").next("plan", (proceed) => {
+    asked.open();
+    return reply.opened.then(proceed);
+  });
+  const plan = await environment.startPlan(planInput({ name: "stuck", devices: [], source: { devices: ids } }));
+  await asked.opened;
+  await plan.cancel();
+  await expect(plan.result()).rejects.toMatchObject({ cause: { name: "CancelledFailure" } });
+  reply.open();
+  expect(world.hasPlan("stuck")).toBe(false);
 });
 
 test("a device counts as failed while it is still being rolled back", async () => {
