@@ -231,9 +231,12 @@ function hasNumbers(line: PrintedLine, { text }: Line, isForbidden: boolean): bo
 
 /** Only a wildcard matches it. */
 const UNKNOWN = "\0";
+/** On EOS, this block is no interface. */
+const PORT_DEFAULTS = "interface defaults";
 
 /** Undefined if it depends on the line's secret. */
 function matches(block: Block, line: PrintedLine, wanted: string, body: string | undefined): boolean | undefined {
+  if (line.text === PORT_DEFAULTS && wanted.startsWith("interface *")) return false;
   if (!hasSecret(line))
     return (
       matchesWildcard(wanted, spaced(line.text)) &&

@@ -152,7 +152,7 @@ softReferences:
   - { from: /management-ssh/ip-access-group-in, to: /ip-access-list/name }
 
 roles: &roles
-  interface: ['^interface (?<value>\S+)$']
+  interface: ['^interface (?!defaults$)(?<value>\S+)$']
   switchable: ['^interface (?:Ethernet|Port-Channel)[\d/]+$']
   svi: ['^interface Vlan(?<value>\d+)$']
   subinterface: ['^interface (?<value>\S+)\.\d+$']
@@ -248,6 +248,12 @@ dialect:
       line: '^interface (?<port>\S+) > switchport (?:mode|access|trunk) '
       ifBefore: interface $port > channel-group * mode *
       warning: it has no effect while the port is in its port-channel; write it under the Port-Channel interface
+    - on: set
+      line: '^interface defaults > mtu '
+      warning: the change reaches every routed port without an MTU of its own
+    - on: remove
+      line: '^interface defaults(?: > mtu |$)'
+      warning: the change reaches every routed port without an MTU of its own
   reset: default
   indent: 3
   blocks:

@@ -415,7 +415,7 @@ dialect:
       warning: the switch adds a line for each address that it learns, which fails the verification or is drift; state those lines too
   reset: default
   # A saved file may start with the terminal's timestamp.
-  ignore: ['^\s*!', '^(?:Load for five secs|Time source is|No time source|Using \d+ out of)']
+  ignore: ['^\s*(?:!|exit-srv6$)', '^(?:Load for five secs|Time source is|No time source|Using \d+ out of)']
   blocks:
     - start: '^banner [a-z-]+(?=\s*[^\sa-z-]|\s+\S)'
     - start: '^aaa authentication (?:banner|fail-message)(?=\s+\S)'

@@ -148,3 +148,10 @@ test.for([
   const config = "config system admin\n edit a\n  set vdom root\n  set password ENC b\n next\nend";
   expect(results(await cliModel("fortinet-fortios-cli"), config, lines)).toEqual(expected);
 });
+
+test("a rule for every interface passes the port defaults of EOS by", async () => {
+  const eos = await cliModel("arista-eos-cli");
+  const config = "interface defaults\n mtu 9100\ninterface Ethernet1\n description uplink";
+  expect(results(eos, config, "interface *\n description *")[0]).toBe("pass");
+  expect(results(eos, config, "interface defaults\n mtu 9100")[0]).toBe("pass");
+});
