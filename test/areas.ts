@@ -208,6 +208,7 @@ export const AREAS: readonly Area[] = [
       ...tests("model", "cli-lines"),
       ...tests("property/cli", "short-negations"),
       ...tests("vendors", "cli-dialogues"),
+      ...tests("peers", "netlab-texts"),
     ],
     story: [...tests("pipeline", "cli-devices"), ...tests("unit/cli", "*")],
   },

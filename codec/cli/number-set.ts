@@ -43,3 +43,6 @@ export function otherVlans(numbers: Iterable<number>): readonly number[] {
   const excluded = new Set(numbers);
   return Array.from({ length: LARGEST - 1 }, (_, at) => at + 1).filter((each) => !excluded.has(each));
 }
+
+/** The end of a command that adds or removes numbers. */
+export const NUMBER_EDIT = /\s(add?|r|rem?|remov?|remove)\s+([\d,-]+)$/iu;

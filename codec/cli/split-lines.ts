@@ -72,7 +72,7 @@ export function splitLines(text: string, layout: Layout): readonly Line[] {
     const row = rows[at]?.trimEnd() ?? "";
     if (row === "" || outline.close(row) || isIgnoredRow(layout, row)) continue;
     outline.moveTo(row);
-    const block = layout.blocks.find(({ start }) => start.test(outline.depth === 0 ? row.trimStart() : row));
+    const block = blockFrom(row, layout, outline.depth === 0);
     const content = block === undefined ? plainAt(rows, at, layout) : blockAt(rows, at, block);
     const shown = block?.until === undefined ? content : joinedIfSecret(content, layout, outline.above);
     const line = { text: shown.text, body: shown.body, number: at + 1 };
@@ -84,13 +84,30 @@ export function splitLines(text: string, layout: Layout): readonly Line[] {
   throw new CliTextError(outline.unclosed, "a block starts here and does not end; the text may be truncated");
 }
 
+function blockFrom(row: string, { blocks }: Layout, isOuter: boolean): TextBlock | undefined {
+  return blocks.find(({ start }) => start.test(isOuter ? row.trimStart() : row));
+}
+
+/** The index of the last row of the line that starts at this one. A text block that does not end has one row. */
+export function lastRowOf(rows: readonly string[], at: number, layout: Layout, isOuter: boolean): number {
+  const row = rows[at]?.trimEnd() ?? "";
+  if (isIgnoredRow(layout, row)) return at;
+  const block = blockFrom(row, layout, isOuter);
+  try {
+    return (block === undefined ? plainAt(rows, at, layout) : blockAt(rows, at, block)).last;
+  } catch (error) {
+    if (error instanceof CliTextError) return at;
+    throw error;
+  }
+}
+
 export function isIgnoredRow({ ignore, keep = [], closingLine }: Layout, row: string): boolean {
   const isIgnored = row === closingLine || ignore.some((each) => each.test(row));
   return isIgnored && !keep.some((each) => each.test(row));
 }
 
 /** Control characters appear in caret notation, as IOS shows the delimiter of a banner. */
-function printable(text: string): string {
+export function printable(text: string): string {
   return text
     .replace(/^\uFEFF/u, "")
     .replace(/\r{0,2}\n|\r/gu, "\n")

@@ -7,6 +7,7 @@ import { type CliState, chainOf, lineAt, stateOf, treeOf } from "../../codec/cli
 import { hasSecret } from "../../codec/cli/statements.ts";
 import {
   type LineProblem,
+  indentationProblem,
   isUnknownLine,
   misspelling,
   problemAt,
@@ -53,13 +54,16 @@ export function* textProblems(
   const unmatched = yield* mapInSteps(unknownLines === "all" ? unknown : [], (each) =>
     problemAt(each, "it matches no pattern of the profile", remedy),
   );
+  // The planner reports a list at its first entry.
+  const unsendable = new Set(added.filter((each) => unsendableText(dialect, each)).map(({ line }) => line));
+  const sendable = added.filter(({ line }) => !unsendable.has(line));
   const all = [
     ...refused.flat(),
     ...typing.typed.flatMap((each) => otherDefaults(each) ?? []),
     ...typing.misses.flatMap((each) => shortNegation(each) ?? []),
     ...mistyped.flat().map(asUnmatched),
     ...added.flatMap((each) => unsendableText(dialect, each) ?? []),
-    ...(present === undefined || !isPlanned ? [] : yield* plannerProblems(dialect, present, typing.state, added)),
+    ...(present === undefined || !isPlanned ? [] : yield* plannerProblems(dialect, present, typing.state, sendable)),
     ...unmatched.map(asUnmatched),
   ];
   const byNumber = new Map(all.reverse().map((each) => [each.number, each]));
@@ -107,7 +111,12 @@ function addedLines({ state, typed }: Typing, present: CliState | undefined): re
 
 function unsendableText(dialect: Dialect, added: AddedLine): LineProblem | undefined {
   const reason = characterProblem(dialect, added.stated.text);
-  return reason === undefined ? undefined : problemAt(added, reason, "write it without such characters");
+  if (reason === undefined) return undefined;
+  const line = added.sourceOf?.(added.stated.text) ?? added.line;
+  const remedy = /[)\]]\?/u.test(line.text)
+    ? "write two entries, one with the optional part of the expression and one without it"
+    : "write it without such characters";
+  return problemAt({ ...added, line }, reason, remedy);
 }
 
 /** The lines of a tree that no command can carry. */
@@ -136,9 +145,11 @@ function* plannerProblems(
   const planned = commandsBetween(dialect, present, treeOf(end));
   if (planned.kind === "ok") return [];
   const messages = new Map(planned.diagnostics.map(({ places, message }) => [places.map(formatPlace).join(), message]));
-  return suspects.flatMap(({ line, stated }) => {
+  return suspects.flatMap((each) => {
+    const { line, stated, sourceOf } = each;
     const message = messages.get(formatInstancePath(stated.path));
-    return message === undefined ? [] : { number: line.number, message };
+    if (message === undefined) return [];
+    return indentationProblem(dialect, each) ?? { number: (sourceOf?.(stated.text) ?? line).number, message };
   });
 }
 

@@ -1,7 +1,7 @@
 /** The `lines` of a rule. They are split into lines and words before any expression is evaluated. */
 import type { Dialect } from "../../codec/cli/dialect.ts";
 import { type Word, wordsOf } from "../../codec/cli/match-line.ts";
-import { type Line, located } from "../../codec/cli/split-lines.ts";
+import { CliTextError, type Line, located } from "../../codec/cli/split-lines.ts";
 import { type Result, type SourcePosition, allOk, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import type { CompileBudget } from "../compile/compile-budget.ts";
@@ -78,7 +78,7 @@ export function filledLines(
   const layout = getOrCreate(
     getOrCreate(layouts, template, () => new WeakMap()),
     dialect,
-    () => located(start.source, () => typedText(withPlaceholders(template), dialect), linesBefore),
+    () => located(start.source, () => layoutOf(template, dialect), linesBefore),
   );
   const fillLine = ({ text, body, children, number }: Line): Result<FilledLine> => {
     const position = { source: start.source, line: linesBefore + number, column: 1 };
@@ -99,6 +99,14 @@ export function filledLines(
   };
   if (layout.kind === "error") return layout;
   return mapOk(allOk(layout.value.lines.map(fillLine)), (lines) => ({ layout: layout.value, lines }));
+}
+
+/** A service has no place for a warning about a command that it would never send. Throws CliTextError. */
+function layoutOf(template: Template, dialect: Dialect): TypedText {
+  const text = typedText(withPlaceholders(template), dialect);
+  const [number] = text.actions;
+  if (number === undefined) return text;
+  throw new CliTextError({ number }, "the line is not configuration, and a service cannot run it; remove it");
 }
 
 function filledWord(word: Word, filled: Result<PositionedValue>, position: SourcePosition): Result<FilledWord> {

@@ -1,6 +1,6 @@
 /** `tenure load` on a CLI device runs the text's commands on the desired configuration, and asks for their result. */
 import type { Dialect } from "../../codec/cli/dialect.ts";
-import { readNumbers } from "../../codec/cli/number-set.ts";
+import { NUMBER_EDIT, readNumbers } from "../../codec/cli/number-set.ts";
 import { NUMBER } from "../../codec/cli/pattern.ts";
 import type { Effect } from "../../codec/cli/predict/predict.ts";
 import { type CliState, type ConfigLine, lineAt } from "../../codec/cli/predict/state.ts";
@@ -8,9 +8,9 @@ import { located } from "../../codec/cli/split-lines.ts";
 import { type LineProblem, problemDiagnostic } from "../../codec/cli/typed/line-problems.ts";
 import { missNotes } from "../../codec/cli/typed/miss-reports.ts";
 import { isFixedLine, runText, writtenPaths } from "../../codec/cli/typed/run-text.ts";
-import { NUMBER_EDIT, SESSION_NOTE, missingListProblem, textNotes } from "../../codec/cli/typed/text-notes.ts";
+import { missingListProblem, textNotes } from "../../codec/cli/typed/text-notes.ts";
 import type { TypedLine, Typing } from "../../codec/cli/typed/type-lines.ts";
-import { type TypedText, runnable, typedText } from "../../codec/cli/typed/typed-text.ts";
+import { runnable, typedText } from "../../codec/cli/typed/typed-text.ts";
 import { type Result, failure, ok } from "../../model/diagnostic.ts";
 import { formatInstancePath, isInSubtree } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
@@ -71,13 +71,9 @@ export function* loadedLines(dialect: Dialect, load: TextLoad, target: LoadTarge
     clear,
     written: writtenPaths(run),
     ...(run.counted.length > 0 && { counted: run.counted }),
-    notes: [...sessionNotes(text.value), ...textNotes(run, isMerge).map(noteText), ...missed],
+    notes: [...textNotes(dialect, text.value, run, isMerge).map(noteText), ...missed],
     missed,
   });
-}
-
-function sessionNotes({ dropped }: TypedText): readonly string[] {
-  return dropped.length === 0 ? [] : [`line ${dropped.join(", ")}: ${SESSION_NOTE}`];
 }
 
 function noteText({ number, message }: LineProblem): string {

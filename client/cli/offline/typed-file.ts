@@ -7,7 +7,7 @@ import { type LineProblem, problemDiagnostic } from "../../../codec/cli/typed/li
 import { missNotes } from "../../../codec/cli/typed/miss-reports.ts";
 import { addedUnknownLines, negatesOwnLines } from "../../../codec/cli/typed/printed-text.ts";
 import { type TextRun, onlyFixedLines, runText, writtenPaths } from "../../../codec/cli/typed/run-text.ts";
-import { SESSION_NOTE, textNotes } from "../../../codec/cli/typed/text-notes.ts";
+import { textNotes } from "../../../codec/cli/typed/text-notes.ts";
 import type { TypedLine } from "../../../codec/cli/typed/type-lines.ts";
 import { type TypedText, runnable, typedText } from "../../../codec/cli/typed/typed-text.ts";
 import { type Diagnostic, type Result, failure, ok } from "../../../model/diagnostic.ts";
@@ -70,7 +70,7 @@ export function readTypedFile(
   const start = { source: file.name, line: 1 };
   if (problems.length > 0) return failure(problems.map((each) => problemDiagnostic(start, each)));
   // A file that is checked alone may be meant for any device, so its negations need no line.
-  const notes = isChecked && reading.replaced === undefined ? [] : notesOf(text, run);
+  const notes = isChecked && reading.replaced === undefined ? [] : notesOf(dialect, text, run);
   const warnings = notes.map((each): Diagnostic => ({ ...problemDiagnostic(start, each), severity: "warning" }));
   const tree: Result<TypedTree> =
     run.isLiteral && isVerbatim === true ? literal() : ok({ ...treeOf(run.state), written: writtenPaths(run) });
@@ -87,11 +87,6 @@ function isKnownCommand({ prediction }: TypedLine): boolean {
   return prediction.kind !== "refused" && prediction.kind !== "unknown";
 }
 
-function notesOf(text: TypedText, run: TextRun): readonly LineProblem[] {
-  const session = text.dropped.slice(0, 1).map((number) => ({ number, message: sessionNote(text) }));
-  return [...session, ...textNotes(run, false), ...withoutPauses(missNotes(run.misses, text.looksPrinted))];
-}
-
-function sessionNote({ dropped }: TypedText): string {
-  return dropped.length === 1 ? SESSION_NOTE : `${SESSION_NOTE} (lines ${dropped.join(", ")})`;
+function notesOf(dialect: Dialect, text: TypedText, run: TextRun): readonly LineProblem[] {
+  return [...textNotes(dialect, text, run, false), ...withoutPauses(missNotes(run.misses, text.looksPrinted))];
 }

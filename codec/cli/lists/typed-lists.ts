@@ -30,7 +30,8 @@ interface OpenList {
   /** Its entries before the text. */
   readonly old: readonly ListEntry[];
   readonly spell: (rule: string) => string | undefined;
-  readonly typedRules: Set<string>;
+  /** With the line that states each. */
+  readonly typedRules: Map<string, Line>;
   /** The remarks typed since the last other command, with their numbers. Undefined if one entry may have equal ones. */
   readonly remarks: Set<string> | undefined;
   /** Set if it has entries whose numbers the device does not print. */
@@ -62,7 +63,7 @@ export class TypedLists {
       this.lines.add(line);
       return waiting;
     }
-    const command = line.children.length === 0 ? listCommand(state, line.text) : undefined;
+    const command = listCommand(state, line.text);
     if (command === undefined) return undefined;
     this.lines.add(line);
     const list = this.#printedList(command.list);
@@ -72,7 +73,7 @@ export class TypedLists {
       refuseRepeatedRemark(open, command);
       if (command.kind === "renumber") {
         if (draft instanceof ListDraft) draft.renumber(command.first, command.step);
-      } else if (!this.#edit(open, command)) this.misses.add(line);
+      } else if (!this.#edit(open, command, line)) this.misses.add(line);
     } catch (error) {
       if (error instanceof Refused) return error.refusal;
       throw error;
@@ -105,7 +106,9 @@ export class TypedLists {
     const byLine = new Map<Line, TypedLine>();
     for (const open of this.#open.values()) {
       const prediction = written(state, open);
-      byLine.set(open.line, { line: open.line, before: state, prediction });
+      const sourceOf = (text: string): Line | undefined =>
+        [...open.typedRules].findLast(([rule]) => text === rule || text.endsWith(` ${rule}`))?.[1];
+      byLine.set(open.line, { line: open.line, before: state, prediction, sourceOf });
       state = prediction.state;
     }
     const typed = typing.typed.flatMap((each) => [each, byLine.get(each.line) ?? []].flat());
@@ -127,18 +130,19 @@ export class TypedLists {
       draft: holdsNamedLists(lastOf(list)) ? new NamedDraft(present) : new ListDraft(numbering, content),
       old: readEntries(numbering, entryTexts(this.#device, list)).entries,
       spell: deviceSpeller(this.#device, list, numbering),
-      typedRules: new Set(),
+      typedRules: new Map(),
       remarks: takesEqualRemarks(this.#device, list, numbering) ? undefined : new Set(),
       counted: rules.length === 0 ? undefined : { header: wholeText(list), rules },
     };
   }
 
   /** False if there is nothing to remove. */
-  #edit({ draft, spell, typedRules, counted }: OpenList, command: EntryCommand): boolean {
+  #edit({ draft, spell, typedRules, counted }: OpenList, command: EntryCommand, line: Line): boolean {
     const { kind, seq } = command;
     if (draft instanceof NamedDraft) {
       if (kind === "remove") return draft.remove(command.rule);
       draft.add(command.rule);
+      typedRules.set(command.rule, line);
       return true;
     }
     const rule = kind === "remove" && ["", "remark"].includes(command.rule) ? command.rule : spell(command.rule);
@@ -153,7 +157,7 @@ export class TypedLists {
         );
       this.counted.set(counted.header, counted);
     }
-    typedRules.add(rule);
+    typedRules.set(rule, line);
     if (kind === "remove") return draft.remove(seq, rule);
     if (seq === undefined) draft.add(rule);
     else draft.insert(seq, rule);

@@ -7,6 +7,8 @@ import { ANY_REST, partsOf, sequence, termText } from "../grammar/term.ts";
 import { isBlock } from "../pattern.ts";
 import { type Form, formsOf, keywordsOf, readingsOf } from "../predict/forms.ts";
 import { type Effect, modesAround, predictLine } from "../predict/predict.ts";
+import { withMode } from "../predict/state.ts";
+import type { Chain } from "../predict/store.ts";
 import type { CliDiagnosticCode } from "../split-lines.ts";
 import { hasSecret, maskedText } from "../statements.ts";
 import { type Word, wordsOf } from "../words.ts";
@@ -64,6 +66,22 @@ function misplacedRemoval(typed: TypedLine): LineProblem | undefined {
   if (indented.length === 0 || before.modeChain.length > 0 || prediction.changes.length === 0) return undefined;
   const reason = `it is no command of ${JSON.stringify(maskedText(indented))}, and would remove global configuration`;
   return problemAt(typed, reason, "if that is intended, write it without indentation");
+}
+
+/** For a line that cannot be sent. In a text that looks printed, its indentation may be the cause. */
+export function indentationProblem(dialect: Dialect, typed: TypedLine): LineProblem | undefined {
+  const { line, before, prediction, parent } = typed;
+  if (prediction.kind !== "unknown") return undefined;
+  const isCommandOf = (mode: Chain): boolean =>
+    predictLine(dialect, withMode(before, mode), line, { isLenient: true, staysInMode: true }).kind === "accepted";
+  const [child] = line.children;
+  if (child !== undefined && isCommandOf(before.modeChain)) {
+    const reason = `it is indented below line ${String(line.number)}, which opens no block`;
+    return problemAt({ ...typed, line: child }, reason, "indent both lines alike");
+  }
+  if (parent === undefined || !isKnown(before.modeChain) || !isCommandOf([])) return undefined;
+  const reason = `it is a global command, but is indented below line ${String(parent.number)}`;
+  return problemAt(typed, reason, "write it without indentation");
 }
 
 /** The device would drop the comment, and store a line that the plan does not expect. */

@@ -14,7 +14,7 @@ import type { Line } from "../split-lines.ts";
 import { negation, wholeText } from "../statements.ts";
 import { type Word, wordsOf } from "../words.ts";
 import { literally, predictTyped } from "./run-text.ts";
-import { type TypedLine, type Typing, isInside, typeLines } from "./type-lines.ts";
+import { type LineRunner, type TypedLine, type Typing, isInside, isSameMode, typeLines } from "./type-lines.ts";
 import type { TypedText } from "./typed-text.ts";
 import type { Chain } from "../predict/store.ts";
 
@@ -41,10 +41,13 @@ export interface Respelled extends Typing {
 type AsWritten = Prediction & { readonly isAsWritten: true };
 
 export function respellLines(dialect: Dialect, state: CliState, rule: RuleText): Respelled {
-  const typing = typeLines(dialect, rule.text, state, (line, before) => {
+  const run: LineRunner = (line, before) => {
     const spelled = spell(dialect, before, line, rule);
     return rule.areAlternatives === true ? withoutEffect(spelled, before) : spelled;
-  });
+  };
+  // A wildcard may make a line of a block look like a global one.
+  const isNested = rule.hasWildcards === true || rule.text.looksPrinted;
+  const typing = typeLines(dialect, rule.text, state, run, { isNested });
   const { typed, state: end } = withoutPauses(typing);
   const all = typed.flatMap((each) => {
     const own = statementsOf(dialect, each);
@@ -84,9 +87,11 @@ export function isRespelled({ line, prediction }: TypedLine): boolean {
 
 function spell(dialect: Dialect, state: CliState, line: Line, rule: RuleText): Prediction | AsWritten {
   const words = rule.wordsOf?.(line) ?? wordsOf(line.text);
-  const options = { absence: "any", hasChildren: line.children.length > 0, hasBody: line.body !== undefined } as const;
-  const match = matchLine(state.modeChain.at(-1)?.pattern ?? dialect.root, words, options);
   const predicted = predictTyped(dialect, state, line, { onlySpells: true });
+  const isLeaf = predicted.kind === "accepted" && isSameMode(predicted.state.modeChain, state.modeChain);
+  const hasChildren = line.children.length > 0 && !isLeaf;
+  const options = { absence: "any", hasChildren, hasBody: line.body !== undefined } as const;
+  const match = matchLine(state.modeChain.at(-1)?.pattern ?? dialect.root, words, options);
   if (match === undefined) return predicted;
   const chain = extended(state, state.modeChain, [...match.groups, match.step], line.body);
   const isUsable =

@@ -102,9 +102,9 @@ export function* runText(dialect: Dialect, text: TypedText, target: TextTarget):
     const isSkipped = keepsFixedLines && prediction.kind !== "refused" && prediction.stated.some(isFixedLine);
     return isSkipped ? { ...prediction, state: before } : prediction;
   };
-  const typing = yield* typeLines(dialect, text, stateOf(start, identify), run, (each) =>
-    refusesTypos && isUnknownLine(each) ? correctionOf(dialect, each)?.effect.state : undefined,
-  );
+  const typing = yield* typeLines(dialect, text, stateOf(start, identify), run, {
+    recover: (each) => (refusesTypos && isUnknownLine(each) ? correctionOf(dialect, each)?.effect.state : undefined),
+  });
   const { state, typed } = lists.finish(typing);
   const isLiteral = typing.typed.every(({ line, prediction }) =>
     lists.lines.has(line) ? hasLine(state, literals.get(line) ?? []) : statesOnly(prediction, literals.get(line)),
@@ -159,9 +159,10 @@ function runLine(context: Context, line: Line, state: CliState): Prediction {
   }
   const typed = predictTyped(dialect, state, line, { isAuthored: !context.isPrinted });
   const prediction = withErasedLines(inRememberedNotation(context, state, typed));
-  if (literal !== undefined && isOnlyLiteral(dialect, { line, before: state, prediction }, literal))
+  if (literal !== undefined && isOnlyLiteral(context, { line, before: state, prediction }, literal))
     return { ...literally(state, line, literal), kind: "unknown" };
   if (prediction.kind !== "unknown" || replaced === undefined) return prediction;
+  if (prediction.changes.some(({ action }) => action === "remove")) return prediction;
   // The negation of a replaced line without a pattern is not a line of its own.
   const there = predictTyped(dialect, withMode(replaced, state.modeChain), line);
   const isRemoval = there.kind === "unknown" && there.stated.every(({ isAbsent }) => isAbsent);
@@ -194,13 +195,17 @@ export function predictTyped(dialect: Dialect, state: CliState, line: Line, opti
   );
 }
 
-/** A repetition of a line without a pattern, or an unknown block that has the words of a known line. */
-function isOnlyLiteral(dialect: Dialect, { line, before, prediction }: TypedLine, literal: Chain): boolean {
+/** A repetition of a line without a pattern, or a printed block that has the words of a known line. */
+function isOnlyLiteral(context: Context, { line, before, prediction }: TypedLine, literal: Chain): boolean {
   const { pattern, node } = lastOf(literal);
   if (pattern.name !== UNMATCHED || !isSameMode(blockOf(literal), before.modeChain)) return false;
   if (prediction.kind === "refused") return false;
-  if (prediction.kind === "accepted")
-    return !dialect.isComplete && line.children.length > 0 && isSameMode(prediction.state.modeChain, before.modeChain);
+  if (prediction.kind === "accepted") {
+    const mayBeBlock = context.isPrinted && !context.dialect.isComplete && line.children.length > 0;
+    if (!mayBeBlock || !isSameMode(prediction.state.modeChain, before.modeChain)) return false;
+    // Otherwise somebody has indented lines of the same block.
+    return line.children.every((child) => predictTyped(context.dialect, before, child).kind === "unknown");
+  }
   const isRepeated = keysIn(node).some((key) => key !== withoutCount(key));
   return isRepeated && prediction.changes.every(({ old }) => old !== undefined);
 }

@@ -1,6 +1,7 @@
 /**
- * Finds the mode of each typed line. A device ignores indentation and tries the open mode, then those around it. In a
- * printed configuration, only indentation may show where a block ends. So both count:
+ * Finds the mode of each typed line, as a device does: it tries the open mode, then those around it, and ignores
+ * indentation. Indentation places a line without a pattern. Where it is even, as in a saved configuration, it also ends a
+ * block, which matters for a line that two modes take:
  *
  *     vrf red                   vrf red                    router bgp 1
  *      vni 5                    ip route A                  address-family ipv6
@@ -12,14 +13,16 @@
 import type { Steps } from "../../../model/steps.ts";
 import { nodeKey } from "../../../model/tree.ts";
 import type { Dialect } from "../dialect.ts";
+import { REST } from "../grammar/term.ts";
 import { UNMATCHED } from "../pattern.ts";
 import { type Prediction, modeAfterExit, modesAround } from "../predict/predict.ts";
 import { Refused } from "../predict/refusal.ts";
 import { type CliState, blockOf, chainOf, withMode } from "../predict/state.ts";
-import type { Chain } from "../predict/store.ts";
+import { type Chain, isGroup } from "../predict/store.ts";
 import type { Line } from "../split-lines.ts";
 import { maskedText } from "../statements.ts";
-import type { Gap, TypedText } from "./typed-text.ts";
+import type { PromptedMode } from "./terminal-log.ts";
+import { type Gap, type TypedText, everyLine } from "./typed-text.ts";
 
 export interface TypedLine {
   readonly line: Line;
@@ -28,6 +31,10 @@ export interface TypedLine {
   readonly prediction: Prediction;
   /** The block in which its indentation places it. */
   readonly indented?: Chain;
+  /** The line below which it is indented. */
+  readonly parent?: Line | undefined;
+  /** For the result of a whole list: the line that states one of its entries. */
+  readonly sourceOf?: (text: string) => Line | undefined;
 }
 
 /** Runs a line in the state's mode, and in no other. */
@@ -42,15 +49,24 @@ export interface Typing {
   readonly typed: readonly TypedLine[];
 }
 
+export interface TypingOptions {
+  readonly recover?: Recovery;
+  /** Evenly indented lines stay in their blocks, as those of a device's output do. */
+  readonly isNested?: boolean;
+}
+
 export function* typeLines(
   dialect: Dialect,
   text: TypedText,
   start: CliState,
   run: LineRunner,
-  recover?: Recovery,
+  { recover, isNested = text.looksPrinted }: TypingOptions = {},
 ): Steps<Typing> {
-  const session: Session = { dialect, text, run, recover, state: start, typed: [], range: [] };
-  yield* typeBlock(session, text.lines, []);
+  const session: Session = {
+    ...{ dialect, text, run, recover, isNested },
+    ...{ state: start, typed: [], range: [], isEven: true, indentsBlocks: text.isIndented },
+  };
+  yield* typeBlock(session, undefined, []);
   return session;
 }
 
@@ -59,33 +75,60 @@ interface Session {
   readonly text: TypedText;
   readonly run: LineRunner;
   readonly recover: Recovery | undefined;
+  readonly isNested: boolean;
   readonly typed: TypedLine[];
   state: CliState;
   /** The blocks that one command has entered, such as `vlan 10,20`. The last is the mode. */
   range: readonly Chain[];
+  /** Since the last line at the margin, the indentation has agreed with the modes. */
+  isEven: boolean;
+  /** So far, no line has continued a block without being indented. */
+  indentsBlocks: boolean;
 }
 
-/** Whether a line may belong to a block that an earlier line with the same indentation left open. */
-type Continuation = "likely" | "possible" | "never";
+/** Where a line stands in the text. */
+interface Position {
+  readonly line: Line;
+  /** The block in which its indentation places it. */
+  readonly indented: Chain;
+  /** The line before it with the same parent. */
+  readonly previous: TypedLine | undefined;
+  /** All lines with the same parent. */
+  readonly siblings: readonly Line[];
+  readonly isOutermost: boolean;
+}
 
-function* typeBlock(session: Session, lines: readonly Line[], block: Chain): Steps<void> {
+function* typeBlock(session: Session, parent: Line | undefined, block: Chain): Steps<void> {
+  const { text } = session;
   let indented = block;
-  let continuation: Continuation = "never";
-  for (const line of lines) {
+  let previous: TypedLine | undefined;
+  const siblings = parent?.children ?? text.lines;
+  for (const line of siblings) {
     yield;
-    const gap = session.text.gaps.get(line.number);
+    const gap = text.gaps.get(line.number);
     const strayExit = runExits(session, gap?.exits ?? []);
+    const prompted = text.prompted.get(line.number);
+    if (prompted?.isTop === true) session.state = withMode(session.state, []);
     const open = session.state.modeChain;
-    if (gap !== undefined && !isInside(open, indented) && overridesIndentation(session, gap)) indented = open;
-    if (continuation === "likely" && session.text.topRows.has(line.number)) continuation = "possible";
-    const best = inBestMode(session, line, indented, continuation);
-    const typed = { ...afterStrayExit(best, indented, strayExit), indented };
+    if (!isInside(open, indented) && leavesIndentation(session, indented, gap)) indented = open;
+    const position = { line, indented, previous, siblings, isOutermost: parent === undefined };
+    const best = prompted === undefined ? inBestMode(session, position) : atPrompt(session, line, prompted);
+    const typed = prompted === undefined ? { ...afterStrayExit(best, indented, strayExit), indented, parent } : best;
     record(session, typed);
     if (typed.prediction.kind === "refused") continue;
     session.state = session.recover?.(typed) ?? session.state;
-    continuation = continuationAfter(session, typed, indented);
-    yield* typeBlock(session, line.children, session.state.modeChain);
+    followLayout(session, position, typed);
+    previous = typed;
+    yield* typeBlock(session, line, session.state.modeChain);
   }
+}
+
+function followLayout(session: Session, { line, indented, isOutermost }: Position, { before }: TypedLine): void {
+  const { unaligned } = session.text;
+  if (isOutermost) session.isEven = !everyLine([line]).some(({ number }) => unaligned.has(number));
+  const hasStrayLines = line.children.length > 0 && isSameMode(session.state.modeChain, before.modeChain);
+  if (hasStrayLines || !isSameMode(before.modeChain, indented)) session.isEven = false;
+  if (isOutermost && before.modeChain.length > 0) session.indentsBlocks = false;
 }
 
 /** Returns the last exit if it closes no block. */
@@ -99,10 +142,15 @@ function runExits(session: Session, exits: readonly string[]): string | undefine
   return stray;
 }
 
-/** After a line without a pattern, an exit at the same indentation may only close that line's own mode. */
-function overridesIndentation({ dialect, text, typed }: Session, gap: Gap): boolean {
-  if (gap.hasOuterExit) return true;
-  if (gap.exits.length === 0 || !dialect.isComplete || text.looksPrinted) return false;
+/** For a line that is indented in a block which is no longer open: whether the open mode takes that block's place. */
+function leavesIndentation({ dialect, text, typed, state }: Session, indented: Chain, gap: Gap | undefined): boolean {
+  if (gap?.hasOuterExit === true || !isInside(indented, state.modeChain)) return true;
+  if (gap === undefined || gap.exits.length === 0 || !dialect.isComplete || text.looksPrinted) return false;
+  return followsKnownLine(typed);
+}
+
+/** After a line without a pattern, an exit may only close that line's own mode. */
+function followsKnownLine(typed: readonly TypedLine[]): boolean {
   const previous = typed.at(-1)?.prediction;
   return previous?.kind === "accepted" && previous.stated.every((line) => isKnown(chainOf(line)));
 }
@@ -116,33 +164,105 @@ function afterStrayExit(typed: TypedLine, indented: Chain, strayExit: string | u
   return { ...typed, prediction: new Refused("ambiguous", reason, `write ${ownExit}`).refusal };
 }
 
-function continuationAfter({ dialect, text }: Session, { line, before }: TypedLine, indented: Chain): Continuation {
-  if (!isInside(indented, before.modeChain)) return "likely";
-  if (line.children.length > 0) return dialect.isComplete ? "possible" : "never";
-  return dialect.isComplete || !text.isIndented ? "likely" : "possible";
+/** The prompt has the last word on the mode. */
+function atPrompt(session: Session, line: Line, { isTop, isLeft }: PromptedMode): TypedLine {
+  const open = session.state.modeChain;
+  const modes = modesAround(open).filter((mode) => mode === open || isLeft || isKnown(open));
+  const typed = firstTaker(session, line, modes) ?? attempt(session, line, open);
+  const { prediction } = typed;
+  const isInBlock = !isTop && !isLeft && prediction.kind !== "refused" && prediction.state.modeChain.length === 0;
+  if (!isInBlock || session.typed.some(({ before }) => before.modeChain.length > 0) || open.length > 0) return typed;
+  const reason = "its prompt shows a block that the text does not enter";
+  return { ...typed, prediction: new Refused("ambiguous", reason, "add the command that enters it").refusal };
 }
 
-function inBestMode(session: Session, line: Line, indented: Chain, continuation: Continuation): TypedLine {
-  const { dialect, state } = session;
-  const open = continuation === "never" ? [] : modesAround(state.modeChain);
+function inBestMode(session: Session, position: Position): TypedLine {
+  const { line, indented } = position;
+  const open = modesAround(session.state.modeChain);
   const inner = open.filter((mode) => !isInside(indented, mode) && isKnown(mode));
-  const continues = continuation === "likely" && inner.length > 0;
-  // Unless the dialect knows all lines of a block, one that looks global may belong to the block.
-  const outer = dialect.isComplete && isKnown(indented) ? modesAround(indented).slice(1) : [];
-  const modes = continues ? [...inner, indented, ...outer] : [indented, ...inner, ...outer];
-  const failed: TypedLine[] = [];
+  const isTrusted = session.isNested && session.isEven && !session.dialect.isComplete;
+  // A block without a pattern may have any line. In a known block, a device may print a line that looks global.
+  const outer = isKnown(indented) && !isTrusted ? modesAround(indented).slice(1) : [];
+  if (inner.length > 0 && endsBlock(session, position)) {
+    const mayReturn = !isTrusted || position.previous?.line.children.length === 0;
+    return afterBlock(session, position, mayReturn ? inner : [], outer);
+  }
+  const hasLeft = !isInside(session.state.modeChain, indented) && !isTrusted && followsKnownLine(session.typed);
+  const taker = firstTaker(session, line, hasLeft ? [...open, indented] : [...inner, indented, ...outer]);
+  if (taker !== undefined && !hasLeft && mayWidenScope(session, position, taker))
+    return attempt(session, line, indented);
+  return taker ?? unknownLine(session, position, hasOwnLines(position) ? undefined : inner[0]);
+}
+
+/**
+ * An inner block, such as an address family, shares many settings with the block around it, and a dialect may know one
+ * only there. A setting that is plainly indented in the inner block must not become one of the outer block.
+ * The lines of a neighbor are known in both.
+ */
+function mayWidenScope({ dialect, text }: Session, { indented, siblings }: Position, typed: TypedLine): boolean {
+  const { before, prediction } = typed;
+  if (dialect.isComplete || prediction.kind !== "accepted") return false;
+  if (before.modeChain.length === 0 || isInside(before.modeChain, indented)) return false;
+  const isSetting = isSameMode(prediction.state.modeChain, before.modeChain);
+  const isInGroup = prediction.stated.some((line) => chainOf(line).some(isGroup));
+  return isSetting && !isInGroup && !siblings.some(({ number }) => text.unaligned.has(number));
+}
+
+/** The lines of the open block were indented more than this one. */
+function hasOwnLines({ previous, indented }: Position): boolean {
+  return previous !== undefined && previous.line.children.length > 0 && isInside(indented, previous.before.modeChain);
+}
+
+/** Whether the indentation says that the line is not in the blocks which the line before it has left open. */
+function endsBlock({ dialect, text, isEven, isNested, indentsBlocks }: Session, position: Position): boolean {
+  const { line, previous, indented, isOutermost } = position;
+  if (previous === undefined || !isInside(indented, previous.before.modeChain)) return false;
+  if (text.unaligned.has(line.number) || text.unaligned.has(previous.line.number)) return false;
+  if (previous.line.children.length > 0) return isOutermost || isEven;
+  // A device prints empty blocks too.
+  return !dialect.isComplete && indentsBlocks && (isOutermost || isNested);
+}
+
+/** An ended block still takes a line that no other mode has. */
+function afterBlock(session: Session, position: Position, ended: readonly Chain[], outer: readonly Chain[]): TypedLine {
+  const { line, indented, previous } = position;
+  const own = attempt(session, line, indented);
+  // The device may store a line in another block than the mode, such as the default address family.
+  if (isRecognised(own.prediction) && (own.prediction.kind !== "accepted" || staysInBlock(own))) return own;
+  const isCertain = session.dialect.isComplete || previous?.line.children.length === 0;
+  for (const mode of ended) {
+    const typed = attempt(session, line, mode);
+    if (isRecognised(own.prediction) ? staysInBlock(typed) : isTaken(typed) && (isCertain || isSpecific(typed)))
+      return typed;
+  }
+  if (isRecognised(own.prediction)) return own;
+  return firstTaker(session, line, [indented, ...outer]) ?? own;
+}
+
+/** The first mode that has such a command, or else the first that refuses it. */
+function firstTaker(session: Session, line: Line, modes: readonly Chain[]): TypedLine | undefined {
+  let refused: TypedLine | undefined;
   for (const mode of modes) {
     const typed = attempt(session, line, mode);
-    if (!isRecognised(typed.prediction)) failed.push(typed);
-    else if (continues || staysInBlock(typed)) return typed;
-    else return inner.map((each) => attempt(session, line, each)).find(staysInBlock) ?? typed;
+    if (isRecognised(typed.prediction)) return typed;
+    if (typed.prediction.kind === "refused") refused ??= typed;
   }
-  const refused = failed.find(({ prediction }) => prediction.kind === "refused");
-  return refused ?? unknownLine(session, line, indented, continues ? inner[0] : undefined);
+  return refused;
+}
+
+function isTaken(typed: TypedLine): boolean {
+  return typed.prediction.kind === "refused" ? isRecognised(typed.prediction) : typed.prediction.kind === "accepted";
+}
+
+/** A pattern that takes any further words may also fit a global line which the dialect lacks. */
+function isSpecific({ prediction }: TypedLine): boolean {
+  if (prediction.kind === "refused") return false;
+  const slots = prediction.stated.flatMap(({ pattern }) => pattern.tokens);
+  return slots.every((slot) => typeof slot === "string" || slot.type !== "text" || slot.accepts !== REST);
 }
 
 /** `open` is the block that the line may continue. */
-function unknownLine(session: Session, line: Line, indented: Chain, open: Chain | undefined): TypedLine {
+function unknownLine(session: Session, { line, indented }: Position, open: Chain | undefined): TypedLine {
   const isSeparate = line.children.length > 0 || session.text.gaps.get(line.number)?.hasComment === true;
   if (open === undefined || isSeparate) return attempt(session, line, indented);
   if (session.dialect.isComplete) return attempt(session, line, open);

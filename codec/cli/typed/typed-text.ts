@@ -1,17 +1,15 @@
 /** Text as people type it, or copy it from a terminal. Line numbers stay those of the original. */
 import type { Dialect } from "../dialect.ts";
 import { CliTextError, type Line, checkTextLimit, splitLines } from "../split-lines.ts";
-import { PROMPT, outputRows } from "./terminal-log.ts";
+import { EXIT, type Log, readLog } from "./terminal-log.ts";
 import { INPUT_LIMITS, linesMessage } from "../../../model/input-limits.ts";
 
-export interface TypedText {
+export interface TypedText extends Omit<Log, "rows" | "exits"> {
   readonly lines: readonly Line[];
   /** By line number, the rows between that line and the one before it. */
   readonly gaps: ReadonlyMap<number, Gap>;
-  /** The numbers of the rows that belong to a session and configure nothing. */
-  readonly dropped: readonly number[];
-  /** The numbers of the rows whose prompt shows the top level of configuration mode. */
-  readonly topRows: ReadonlySet<number>;
+  /** The numbers of the lines that are indented more than another line of the same depth in their block. */
+  readonly unaligned: ReadonlySet<number>;
   readonly isIndented: boolean;
   /** It has the frame of a device's output: a header or comment, indented lines, and `end`. */
   readonly looksPrinted: boolean;
@@ -20,9 +18,11 @@ export interface TypedText {
 export interface Gap {
   /** The commands that leave a mode. */
   readonly exits: readonly string[];
-  /** One of them is indented less than the line. */
+  /** One of them is `end`, or is indented less than the line. */
   readonly hasOuterExit: boolean;
   readonly hasComment: boolean;
+  /** It leaves configuration mode, or has the heading of a ticket's rollback. */
+  readonly endsSession: boolean;
 }
 
 /** A pager erases its prompt with backspaces, carriage returns or an escape sequence. */
@@ -31,20 +31,9 @@ const COLOUR = /[^\P{Cc}\s]\[[\d;]*m/gu;
 const CONTROL = /[^\P{Cc}\s]/u;
 const LOG_HEADER = /^\uFEFF?(?:=~=~=.* log .*|Script (?:started|done) on .*)$/gmu;
 const CONTROL_Z = /(?<=^|\)#)\^Z *$/gmu;
-const TOP_PROMPT = /^\s*\w[\w.@/:-]*(?:\([\w:-]+\))*\(config\)#/u;
-const EXEC_PROMPT = /^\w[\w.@/:-]*[#>]\s*[a-z]/iu;
-const EXIT = /^(?:end|ex|exit?|quit|exit-[a-z-]+)$/iu;
-const SESSION_ROWS = [
-  /^conf(?:i|ig|igu|igur|igure)?(?:\s+t[erminal]*)?$/iu,
-  /^(?:do\s+)?(?:wr(?:i|it|ite)?(?:\s+(?:m[emory]*|file|integrated))?|copy\s+run\S*\s+start\S*)$/iu,
-  /^(?:do\s+)?(?:sh|sho|show|term(?:inal)?\s+len(?:gth)?)\s/iu,
-  /^(?:conf[igure]*\s+sess(?:ion)?(?:\s+\S+)?|commit(?:\s+timer\s+[\d:]+)?)$/iu,
-  // A log message on the terminal, with or without its number and time.
-  /^(?:\d+: )?(?:[*.]?[A-Z][a-z]{2} [\w :.+-]+: )?%[A-Z\d_]+(?:-[A-Z\d_]+)?-\d-[A-Z\d_]+:/u,
-  /^(?:Copy completed successfully|Destination filename \[|Compressed configuration from )/u,
-  /^(?:do\s+)?clear\s.*\s(?:soft|in|out)$/iu,
-  /^(?:Enter configuration commands|Building Configuration|\[OK\]$|(?:Integrated c|C)onfiguration saved|Note: )/u,
-];
+const SHELL_SCRIPT = /^#!\/.*sh\b/u;
+const QUOTE_MARK = /^ ?> ?/u;
+const ROLLBACK_HEADING = /^[\s!#*=-]+(?:roll|back|fall)[ -]?(?:back|out)\b/iu;
 /** Rows of a terminal that leave the meaning of the text unclear. */
 const REMNANTS = [
   { start: /^-+ ?More ?--/u, problem: "a pager's prompt hides the line's indentation; remove it and indent the line" },
@@ -52,9 +41,13 @@ const REMNANTS = [
     start: /^% ?(?:Invalid input|Incomplete command|Ambiguous command)/u,
     problem: "the device rejected the command above this message; remove both",
   },
+  { start: /^>/u, problem: "the line is quoted, and others are not; remove the line or its quote mark" },
+  {
+    start:
+      /^(?:(?:(?:Standard|Extended|Zebra) )?(?:IP|IPv6|MAC) access list |(?:\w+: )?ip(?:v6)? prefix-list \S+: \d+ entries|route-map:? \S+, (?:permit|deny), sequence )/iu,
+    problem: "this is the output of a show command, not configuration; use the lines of show running-config",
+  },
 ];
-/** Later in a text, this may be a setting. */
-const LOGIN = /^en(?:able)?$/u;
 
 /** Without colours, the remnants of a pager, and the header of a terminal's log. */
 function withoutCapture(text: string): string {
@@ -64,28 +57,12 @@ function withoutCapture(text: string): string {
 /** Throws CliTextError. */
 export function typedText(text: string, dialect: Dialect): TypedText {
   checkTextLimit(text);
-  const rows = withoutCapture(text.replace(/^\uFEFF/u, "")).split(/\r{0,2}\n|\r/u);
-  if (hasOwnLayout(dialect)) return printedText(rows, dialect);
-  const kept = [...rows];
-  const dropped: number[] = [];
-  const topRows = new Set(rows.flatMap((row, at) => (TOP_PROMPT.test(row) ? at + 1 : [])));
-  // On some platforms, the prompt of configuration mode names no mode either.
-  const promptsNameModes = dialect.isComplete || topRows.size > 0;
-  // Only a first split tells the lines from the rows of text blocks. In an unknown block, `quit` may be a line.
-  const top = splitLines(rows.join("\n"), dialect);
-  // A dialect ignores a prompt without a command, which also ends an output.
-  const output = outputRows(splitLines(rows.join("\n"), { ignore: [], blocks: dialect.blocks }));
-  for (const number of output) kept[number - 1] = "";
-  for (const line of dialect.isComplete ? everyLine(top) : top) {
-    const at = line.number - 1;
-    const row = rows[at]?.replace(PROMPT, "") ?? "";
-    const command = row.trim();
-    const isExec = promptsNameModes && EXEC_PROMPT.test(line.text) && !EXIT.test(command);
-    const isSession = isExec || output.has(line.number) || isSessionCommand(command, line === top[0]);
-    if (isSession) dropped.push(line.number);
-    rows[at] = row;
-    kept[at] = isSession || EXIT.test(command) ? "" : row;
-  }
+  const original = unquoted(withoutCapture(text.replace(/^\uFEFF/u, "")).split(/\r{0,2}\n|\r/u));
+  if (hasOwnLayout(dialect)) return printedText(original, dialect);
+  if (SHELL_SCRIPT.test(text))
+    throw new CliTextError({ number: 1 }, "this is a shell script; load only the configuration that it contains");
+  const { rows, exits, ...log } = readLog(original, dialect);
+  const kept = rows.map((row, at) => (exits.has(at + 1) ? "" : row));
   const lines = splitLines(kept.join("\n"), dialect);
   const isComment = (row: string): boolean => dialect.ignore.some((each) => each.test(row.trimEnd()));
   const isSkipped = (row: string | undefined): boolean => row !== undefined && (row.trim() === "" || isComment(row));
@@ -98,10 +75,26 @@ export function typedText(text: string, dialect: Dialect): TypedText {
   const isIndented = lines.some(({ children }) => children.length > 0);
   const hasHeader = gaps.get(lines[0]?.number ?? 0)?.hasComment === true;
   const hasEnd = rows.slice(lines.at(-1)?.number).some((row) => row.trimEnd() === "end");
-  const looksPrinted = isIndented && hasHeader && hasEnd && dropped.length === 0;
+  const looksPrinted = isIndented && hasHeader && hasEnd && log.dropped.length + log.actions.length === 0;
   refuseRemnants(lines);
-  if (!looksPrinted) refuseControls(lines, rows);
-  return { lines, gaps, dropped, topRows, isIndented, looksPrinted };
+  if (!looksPrinted) refuseControls(lines, original);
+  return { ...log, lines, gaps, unaligned: new Set(unalignedIn(lines, rows)), isIndented, looksPrinted };
+}
+
+/** A text that is quoted as a whole, as in a mail. */
+function unquoted(rows: readonly string[]): readonly string[] {
+  const isQuoted = rows.every((row) => row.trim() === "" || QUOTE_MARK.test(row));
+  return isQuoted ? rows.map((row) => row.replace(QUOTE_MARK, "")) : rows;
+}
+
+/** The last line of a block is indented least. */
+function unalignedIn(lines: readonly Line[], rows: readonly string[]): readonly number[] {
+  const indentOf = (line: Line | undefined): number | undefined => rows[(line?.number ?? 0) - 1]?.search(/\S/u);
+  const least = indentOf(lines.at(-1));
+  return lines.flatMap((line) => [
+    ...(indentOf(line) === least ? [] : [line.number]),
+    ...unalignedIn(line.children, rows),
+  ]);
 }
 
 /** Running a line takes several times the memory of reading it. Returns the text, or throws CliTextError. */
@@ -121,11 +114,8 @@ function hasOwnLayout({ brackets = [], keep = [], separator }: Dialect): boolean
 function printedText(rows: readonly string[], dialect: Dialect): TypedText {
   const hasEnds = rows.some((row) => dialect.brackets?.some(({ end }) => row.trim() === end) === true);
   const lines = splitLines(rows.join("\n"), hasEnds ? dialect : { ...dialect, brackets: [] });
-  return { lines, gaps: new Map(), dropped: [], topRows: new Set(), isIndented: true, looksPrinted: true };
-}
-
-function isSessionCommand(command: string, isFirst: boolean): boolean {
-  return SESSION_ROWS.some((each) => each.test(command)) || (isFirst && LOGIN.test(command));
+  const log = { dropped: [], actions: [], prompted: new Map<number, never>() };
+  return { ...log, lines, gaps: new Map(), unaligned: new Set(), isIndented: true, looksPrinted: true };
 }
 
 function refuseRemnants(lines: readonly Line[]): void {
@@ -143,10 +133,12 @@ function refuseControls(lines: readonly Line[], rows: readonly string[]): void {
 
 function gapOf(rows: readonly string[], next: string, isComment: (row: string) => boolean): Gap {
   const exits = rows.filter((row) => EXIT.test(row.trim()));
+  const words = exits.map((row) => row.trim().toLowerCase().replace(/^ex$/u, "exit"));
   return {
-    exits: exits.map((row) => row.trim().toLowerCase().replace(/^ex$/u, "exit")),
-    hasOuterExit: exits.some((row) => row.search(/\S/u) < next.search(/\S/u)),
+    exits: words,
+    hasOuterExit: words.includes("end") || exits.some((row) => row.search(/\S/u) < next.search(/\S/u)),
     hasComment: rows.some((row) => !EXIT.test(row.trim()) && isComment(row)),
+    endsSession: words.includes("end") || rows.some((row) => ROLLBACK_HEADING.test(row)),
   };
 }
 

@@ -121,3 +121,13 @@ test("compare keeps the unknown lines of a printed text", async () => {
   const { out } = await offline("compare --profile cisco-ios-cli", `!\n${PORT}vault mode\nno vault key\nend`, PORT);
   expect(out).toMatch(/vault mode[^]*no vault key|no vault key[^]*vault mode/u);
 });
+
+test("compare removes a line without a pattern that the same file negates", async () => {
+  const config = `${PORT}ip wccp 61 redirect-list 5\n`;
+  const run = await offline(
+    "compare --profile cisco-ios-cli --as cli",
+    `${config}no ip wccp 61 redirect-list 5\n`,
+    config,
+  );
+  expect(run).toMatchObject({ code: 3, out: "no ip wccp 61 redirect-list 5\n" });
+});

@@ -1,4 +1,4 @@
-/** Renders FRR configurations with netlab, as installed by scripts/peers/install-netlab. It starts no container. */
+/** Renders configurations with netlab, as installed by scripts/peers/install-netlab. It starts no container. */
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { mkdtempDisposable, readFile, writeFile } from "node:fs/promises";
@@ -8,24 +8,38 @@ import { promisify } from "node:util";
 import { peerPath } from "../../peer-folder.ts";
 
 const NETLAB = peerPath("netlab", "bin", "netlab");
-const MODULES = ["routing", "ospf", "bgp", "bgp.policy"];
+const FRR_MODULES = ["routing", "ospf", "bgp", "bgp.policy"];
 
-/** The text for vtysh of each of these routers. */
-export async function renderWithNetlab(topology: object, routers: readonly string[]): Promise<Record<string, string>> {
+/** By node, the text of each module, in the order in which netlab deploys them. */
+export async function renderModules(topology: object): Promise<ReadonlyMap<string, ReadonlyMap<string, string>>> {
   if (!existsSync(NETLAB)) throw new Error("netlab is not installed; run scripts/install-peers netlab");
   await using folder = await mkdtempDisposable(join(tmpdir(), "tenure-netlab-"));
-  const options = { cwd: folder.path, env: { PATH: process.env["PATH"], HOME: folder.path }, timeout: 120_000 };
+  const env = { PATH: process.env["PATH"], HOME: folder.path, COLUMNS: "500" };
+  const options = { cwd: folder.path, env, timeout: 120_000 };
   // JSON is YAML.
   await writeFile(join(folder.path, "topology.yml"), JSON.stringify(topology));
   await promisify(execFile)(NETLAB, ["usage", "stop", "--yes"], options);
-  await promisify(execFile)(NETLAB, ["create"], options);
-
-  async function configurationOf(router: string): Promise<string> {
-    const path = (name: string): string => join(folder.path, "node_files", router, name);
-    // The initial configuration is a shell script for a container. Only its part for vtysh is used.
-    const [, initial] = /<<CONFIG\n(.*)\nCONFIG\n/su.exec(await readFile(path("initial"), "utf8"));
-    const modules = MODULES.map(path).filter((file) => existsSync(file));
-    return [initial, ...(await Promise.all(modules.map((file) => readFile(file, "utf8"))))].join("\n");
+  const { stdout } = await promisify(execFile)(NETLAB, ["create", "--output", "config"], options);
+  const nodes = new Map<string, ReadonlyMap<string, string>>();
+  for (const [, node, list] of stdout.matchAll(/^\[CONFIG\]\s+(\S+): (.*)$/gmu)) {
+    const texts = new Map<string, string>();
+    // The nodes share one file of host names.
+    for (const name of list.split(",").filter((each) => !each.startsWith("hosts")))
+      texts.set(name, await readFile(join(folder.path, "node_files", node, name), "utf8"));
+    nodes.set(node, texts);
   }
-  return Object.fromEntries(await Promise.all(routers.map(async (name) => [name, await configurationOf(name)])));
+  return nodes;
+}
+
+/** The text for vtysh of each of these routers. */
+export async function renderWithNetlab(topology: object, routers: readonly string[]): Promise<Record<string, string>> {
+  const nodes = await renderModules(topology);
+
+  function configurationOf(router: string): string {
+    const texts = nodes.get(router);
+    // The initial configuration is a shell script for a container. Only its part for vtysh is used.
+    const [, initial] = /<<CONFIG\n(.*)\nCONFIG\n/su.exec(texts.get("initial"));
+    return [initial, ...FRR_MODULES.flatMap((name) => texts.get(name) ?? [])].join("\n");
+  }
+  return Object.fromEntries(routers.map((name) => [name, configurationOf(name)]));
 }
