@@ -80,15 +80,17 @@ export class StatedLists {
       if (needsNumber || claims || isRespelled) edited.set(number, { entry, claims });
     }
     if (edited.size === 0) return undefined;
-    const rewritten = (line: FilledLine): FilledLine => {
+    const rewritten = (line: FilledLine): readonly FilledLine[] => {
+      const children = line.children.flatMap(rewritten);
+      if (replaced.has(line.number)) return children;
       const edit = edited.get(line.number);
-      if (edit === undefined) return { ...line, children: line.children.map(rewritten) };
-      return { ...line, words: wordsOf(entryText(edit.entry)), isExclusive: edit.claims };
+      if (edit === undefined) return [{ ...line, children }];
+      return [{ ...line, children, words: wordsOf(entryText(edit.entry)), isExclusive: edit.claims }];
     };
     return () => {
       if (!this.#isNumbered) for (const list of this.#lists.values()) if (list.isWhole) numberEntries(list);
       this.#isNumbered = true;
-      return { ...text, lines: text.lines.filter(({ number }) => !replaced.has(number)).map(rewritten) };
+      return { ...text, lines: text.lines.flatMap(rewritten) };
     };
   }
 
@@ -105,7 +107,7 @@ export class StatedLists {
       const start = before.modeChain.length === 0 ? name : "";
       return { name, entry: { list, rule, start, seq: givesNumber(line.text, sequenced) ? sequenced.seq : undefined } };
     }
-    const command = line.children.length === 0 ? listCommand(before, line.text) : undefined;
+    const command = listCommand(before, line.text);
     if (command?.kind !== "add" || holdsNamedLists(lastOf(command.list))) return undefined;
     const name = wholeText(command.list);
     const list = getOrCreate(this.#lists, name, () => ruleList(device, command.list));

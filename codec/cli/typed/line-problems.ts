@@ -9,7 +9,7 @@ import { type Form, formsOf, keywordsOf, readingsOf } from "../predict/forms.ts"
 import { type Effect, modesAround, predictLine } from "../predict/predict.ts";
 import { withMode } from "../predict/state.ts";
 import type { Chain } from "../predict/store.ts";
-import type { CliDiagnosticCode } from "../split-lines.ts";
+import type { CliDiagnosticCode, Line } from "../split-lines.ts";
 import { hasSecret, maskedText } from "../statements.ts";
 import { type Word, wordsOf } from "../words.ts";
 import { type TypedLine, isKnown, isRecognised } from "./type-lines.ts";
@@ -46,7 +46,8 @@ export function problemDiagnostic(
 
 export function refusalProblem(dialect: Dialect, typed: TypedLine): LineProblem | undefined {
   const { prediction } = typed;
-  if (prediction.kind !== "refused") return readableSecret(typed) ?? trailingComment(typed) ?? misplacedRemoval(typed);
+  if (prediction.kind !== "refused")
+    return readableSecret(typed) ?? trailingComment(typed) ?? misplacedRemoval(dialect, typed);
   const typo = prediction.cause === "syntax" ? misspelling(dialect, typed) : undefined;
   return typo ?? problemAt(typed, prediction.reason, prediction.remedy);
 }
@@ -58,14 +59,21 @@ function readableSecret(typed: TypedLine): LineProblem | undefined {
 }
 
 /** Under an interface, `no vrf red` would delete the whole VRF. */
-function misplacedRemoval(typed: TypedLine): LineProblem | undefined {
+function misplacedRemoval(dialect: Dialect, typed: TypedLine): LineProblem | undefined {
   const { line, before, prediction, indented = [] } = typed;
   if (prediction.kind !== "accepted" || prediction.stated.some(({ isAbsent }) => !isAbsent)) return undefined;
-  if (line.children.length > 0 && prediction.stated.some(({ pattern }) => isBlock(pattern)))
+  const [child] = line.children;
+  const removesBlock = prediction.stated.some(({ pattern }) => isBlock(pattern));
+  if (child !== undefined && removesBlock && !entersBlock(dialect, prediction, child))
     return problemAt(typed, "it removes the block, so the lines below it would apply elsewhere", "leave them out");
   if (indented.length === 0 || before.modeChain.length > 0 || prediction.changes.length === 0) return undefined;
   const reason = `it is no command of ${JSON.stringify(maskedText(indented))}, and would remove global configuration`;
   return problemAt(typed, reason, "if that is intended, write it without indentation");
+}
+
+function entersBlock(dialect: Dialect, { state }: Effect, line: Line): boolean {
+  const next = predictLine(dialect, state, line, { isLenient: true, staysInMode: true });
+  return next.kind === "accepted" && next.state.modeChain.length > state.modeChain.length;
 }
 
 /** For a line that cannot be sent. In a text that looks printed, its indentation may be the cause. */

@@ -5,6 +5,7 @@
 import { formatInstancePath } from "../../../model/path.ts";
 import { withoutPauses } from "../../../model/steps.ts";
 import type { Dialect } from "../dialect.ts";
+import { listCommand } from "../lists/list-commands.ts";
 import { type Match, matchLine } from "../match-line.ts";
 import { UNMATCHED, isBlock } from "../pattern.ts";
 import { forceNodes, hasLine } from "../predict/node-commands.ts";
@@ -42,7 +43,8 @@ type AsWritten = Prediction & { readonly isAsWritten: true };
 
 export function respellLines(dialect: Dialect, state: CliState, rule: RuleText): Respelled {
   const run: LineRunner = (line, before) => {
-    const spelled = spell(dialect, before, line, rule);
+    const isEntry = listCommand(before, line.text)?.kind === "add";
+    const spelled = (isEntry ? spellEntry : spell)(dialect, before, line, rule);
     return rule.areAlternatives === true ? withoutEffect(spelled, before) : spelled;
   };
   // A wildcard may make a line of a block look like a global one.
@@ -83,6 +85,12 @@ export function isRespelled({ line, prediction }: TypedLine): boolean {
   if (prediction.kind !== "accepted" || "isAsWritten" in prediction) return false;
   const [only, second] = prediction.stated;
   return only === undefined || second !== undefined || wholeText(chainOf(only)) !== line.text;
+}
+
+/** The entry of a list may have no pattern. Its list takes it all the same, and it opens no block. */
+function spellEntry(dialect: Dialect, state: CliState, line: Line, rule: RuleText): Prediction | AsWritten {
+  const spelled = spell(dialect, state, { ...line, children: [] }, rule);
+  return spelled.kind === "unknown" ? { ...spelled, kind: "accepted", isAsWritten: true } : spelled;
 }
 
 function spell(dialect: Dialect, state: CliState, line: Line, rule: RuleText): Prediction | AsWritten {

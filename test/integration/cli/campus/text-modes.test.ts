@@ -162,6 +162,9 @@ test("a line without a pattern is no child of a line that opens no block", () =>
 test("an entry of a list stays one if the next is indented more", () => {
   const list = "ip access-list extended A\n permit tcp any any eq 80\n permit udp any any eq 53";
   expect(commandsOf("ios", list.replace(" permit udp", "   permit udp"))).toEqual(commandsOf("ios", list));
+  expect(device("ios").put({ s: list.replace(" permit udp", "   permit udp") })).toEqual(
+    device("ios").put({ s: list }),
+  );
 });
 
 test("even indentation ends a block for a line that both modes take", () => {
@@ -240,4 +243,11 @@ test("the defaults of EOS ports are set and undone without an interface", () => 
 test("a script that the device stores keeps its rows", () => {
   const script = "event-handler nightly\n action bash\n  # rotate\n  for f in a b\n  do echo $f\n  done\n  EOF\n";
   expect(device("eos", script).load(CONFIG + script, ["/"])).toEqual([]);
+});
+
+test("a list that is written again may be indented below its removal", () => {
+  const [old, text] = ["ip access-list standard A\n 10 deny any", "no ip access-list standard A\n"];
+  const list = " ip access-list standard A\n permit any";
+  expect(commandsOf("ios", text + list, old)).toEqual(commandsOf("ios", text + list.trimStart(), old));
+  expect(device("ios", old).put({ s: text + list })).toEqual(device("ios", old).put({ s: text + list.trimStart() }));
 });
