@@ -39,6 +39,8 @@ export interface DeviceFacts {
   /** How far the latest write to a CLI device has got. */
   readonly commands?: CommandRecord;
   readonly undos?: readonly UndoRecord[];
+  /** Digest of the encrypted configuration before the first command of a walk. */
+  readonly walkStart?: string;
   /** Identifies the command of each refusal in those undos. */
   readonly undoRefusals?: readonly string[];
   /** Persist id of the latest commit. */
@@ -143,6 +145,8 @@ export interface DeviceProgress extends TransactionDevice, DeviceFacts {
   readonly savesOnly?: true;
   /** The devices with the same value change the ends of the same links. It is the id of one of them. */
   readonly linkGroup?: string;
+  /** Of a walk: the digest of its encrypted files, from the approved plan. */
+  readonly walk?: string;
   readonly health?: CheckTiming;
   readonly stateTiming?: CheckTiming;
   /** One device keeps those of the whole transaction. */

@@ -126,7 +126,7 @@ export const INPUT_LIMITS = {
     remedy: "set UserKnownHostsFile to a file with only the network's hosts",
   },
   simulator: {
-    what: "simulator settings and recordings",
+    what: "simulator settings, traces and reports of walks",
     bytes: 128 * MIB,
     jsonValues: 1_000_000,
     remedy: CHECK_PATH,

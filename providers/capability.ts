@@ -7,7 +7,7 @@ import { ProviderError, ProviderErrorCode } from "./error.ts";
 import type { Port, SessionRoute } from "../plan/cli/access/session-route.ts";
 import type { AccessRules } from "../plan/device/profile/cli-access.ts";
 import type { DeviceProfile } from "../plan/device/device-profile.ts";
-import type { ExchangeListener } from "../plan/device-test/transcript.ts";
+import type { TraceListener } from "../model/trace.ts";
 
 export interface ChosenProfile {
   readonly profile: DeviceProfile;
@@ -145,8 +145,8 @@ export interface ConnectRequest {
   readonly deadline: number;
   /** A larger message from the device fails with LimitExceeded before it is parsed. Default: the provider's own limit. */
   readonly maxMessageBytes?: number | undefined;
-  /** A provider with a shell reports each command and its reply. */
-  readonly onExchange?: ExchangeListener | undefined;
+  /** Gets each message of the session, with its secrets. The proof of the login is not reported. */
+  readonly trace?: TraceListener | undefined;
 }
 
 /** A provider speaks to one kind of device; it is registered once, by name, at the start of the worker. */

@@ -4,6 +4,7 @@ import { withoutStateEntries } from "../model/key-targets.ts";
 import { formatInstancePath, isInSubtree } from "../model/path.ts";
 import type { Schema } from "../model/schema.ts";
 import type { Children } from "../model/tree.ts";
+import type { Line } from "../codec/cli/split-lines.ts";
 import { type ReadTree, isInConfigContainer } from "../codec/data-scope.ts";
 import { dataFromJson } from "../codec/json/data-from-json.ts";
 import type { JsonValue } from "../codec/json/json-value.ts";
@@ -20,6 +21,8 @@ import { parseOnce } from "./transport/reply-cache.ts";
 export interface ConfigRead extends ScopedRead, Pick<ReadTree, "unmanagedContent"> {
   /** The text in which the patterns of a profile's `facts` are searched. It may hold secrets. */
   readonly remarks?: string;
+  /** Of a CLI device: its lines as it printed them, with their secrets. */
+  readonly lines?: readonly Line[];
   /** Entity-tag of the datastore (RFC 8040, 3.4.1.2), if the protocol has one. */
   readonly entityTag?: string;
   /** The device named identities with their module in the keys of its paths (gNMI). */

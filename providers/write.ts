@@ -124,6 +124,14 @@ export type Saving =
   | { readonly method: Extract<SaveMethod, "by-commit" | "none"> }
   | { readonly method: Exclude<SaveMethod, "by-commit" | "none">; readonly save: () => Promise<WriteReply> };
 
+export interface TypedCommand {
+  /** The commands that enter its mode. */
+  readonly blocks: readonly string[];
+  readonly command: string;
+  /** Undefined if they are not known. */
+  readonly secrets: readonly string[] | undefined;
+}
+
 export interface DeviceWriter {
   readonly locks?: DatastoreLocks;
   readonly sessions?: DeviceSessions;
@@ -135,6 +143,8 @@ export interface DeviceWriter {
    * requests if it must. `timer` is passed only to a writer that has `confirmedCommit`.
    */
   readonly commit: (change: Change, timer?: RollbackTimer) => Promise<WriteReply>;
+  /** Of a CLI device: sends one command as it is, without a rollback timer. A refusal is a result. */
+  readonly typeCommand?: (typed: TypedCommand) => Promise<{ readonly output: string; readonly isRefused: boolean }>;
   /** Set if `commit` may need several requests. The plan shows it. */
   readonly sequence?: WriteSequence | undefined;
   /** For a writer without `sequence`: could `commit` leave only a part of this change? Default: no. Sends nothing. */

@@ -3,6 +3,7 @@
  * `ports`, `ca`, `fingerprint`, `hostPublicKey` and the `control` address; problems go to standard error, exit code 1. It ends at SIGTERM and SIGINT, and
  * when its standard input is a pipe that ends, so that it never outlives whoever holds the other end.
  * With `--state DIR`, devices survive a restart and the line has their `credentials`. `--no-control` leaves out the control port.
+ * With `--trace`, the files are traces, and each is played.
  */
 import { fstatSync } from "node:fs";
 import { isDeepStrictEqual, parseArgs } from "node:util";
@@ -14,16 +15,22 @@ import { startKeptSimulator } from "./kept-simulator.ts";
 import { SimulatedNetwork } from "./operational/network.ts";
 import { ShellSimulator } from "./shell/shell-simulator.ts";
 import { type SimulatorOptions, startSimulator } from "./simulator.ts";
-import { readShellConfig, readSimulatorConfig } from "./simulator-config.ts";
+import { readShellConfig, readSimulatorConfig, readTrace } from "./simulator-config.ts";
+import { playTrace } from "./trace/trace-player.ts";
 
 async function main(args: string[]): Promise<void> {
-  const options = { state: { type: "string" }, "no-control": { type: "boolean" } } as const;
+  const options = { state: { type: "string" }, "no-control": { type: "boolean" }, trace: { type: "boolean" } } as const;
   const { values, positionals: files } = parseArgs({ args, options, allowPositionals: true });
   if (files.length === 0) throw new Error("usage: main CONFIG.json..");
   const servers: { readonly stop: () => Promise<void> }[] = [];
   const stopped = stopRequested();
   try {
-    const devices = await readDevices(files);
+    for (const file of values.trace === true ? files : []) {
+      const player = await playTrace(await readTrace(file));
+      servers.unshift(player);
+      process.stdout.write(`${JSON.stringify(player)}\n`);
+    }
+    const devices = values.trace === true ? [] : await readDevices(files);
     const twice = devices.find(({ name }, index) => devices.findIndex((each) => each.name === name) < index);
     if (values.state !== undefined && twice !== undefined) throw new Error(`two devices are named ${twice.name}`);
     for (const device of devices) {

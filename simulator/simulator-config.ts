@@ -1,6 +1,7 @@
 import { readdir, stat } from "node:fs/promises";
 import { basename, dirname, resolve } from "node:path";
 import { z } from "zod";
+import { type Trace, trace } from "../model/trace.ts";
 import type { YangSource } from "../model/yang/compile-yang.ts";
 import { quirks } from "./datastore/quirks.ts";
 import { frontEndOptionsSchema } from "./protocols/front-ends.ts";
@@ -19,7 +20,7 @@ const offered = z.enum(["offered", "none"]).exactOptional();
 const configSchema = frontEndOptionsSchema.extend({
   name: z.string().min(1),
   /** YANG files or directories; like all files, relative to the configuration file. */
-  modules: z.array(z.string()).min(1).optional(),
+  modules: z.array(z.string()).min(1),
   implement: z.array(z.string()).exactOptional(),
   features: z.record(z.string(), z.array(z.string())).exactOptional(),
   family: z.enum(familyNames).exactOptional(),
@@ -80,27 +81,6 @@ const configSchema = frontEndOptionsSchema.extend({
   maxChunkBytes: z.int().positive().exactOptional(),
 });
 
-const playerSchema = z.looseObject({ recording: z.string().optional() });
-
-/** As `tenure device test --record` writes it. It may come from somebody else, so it names no files, users or ports. */
-const recordingSchema = z.object({
-  format: z.literal("tenure-recording/1"),
-  simulator: z.object({
-    ...configSchema.pick({
-      recorded: true,
-      implement: true,
-      features: true,
-      withDefaults: true,
-      offer: true,
-      quirks: true,
-    }).shape,
-    gnmi: z.object({ commitConfirmed: z.string() }).exactOptional(),
-    restconf: z.object({}).exactOptional(),
-  }),
-  modules: z.array(z.object({ name: z.string(), text: z.string() })),
-  configXml: z.string(),
-});
-
 function checked<T>(schema: z.ZodType<T>, value: unknown, file: string): T {
   const parsed = schema.safeParse(value);
   if (parsed.success) return parsed.data;
@@ -113,32 +93,24 @@ function checked<T>(schema: z.ZodType<T>, value: unknown, file: string): T {
  */
 export async function readSimulatorConfig(file: string): Promise<SimulatorOptions> {
   const read = (name: string, limit: InputLimit): Promise<string> => readText(resolve(dirname(file), name), limit);
-  const { recording: played, ...given } = checked(
-    playerSchema,
+  const { modules, hostKeyFile, initialConfigFile, profile, ...rest } = checked(
+    configSchema,
     parseJson(await readText(file, INPUT_LIMITS.simulator), file),
     file,
   );
-  const recording =
-    played === undefined
-      ? undefined
-      : checked(recordingSchema, parseJson(await read(played, INPUT_LIMITS.simulator), played), played);
-  const { modules, hostKeyFile, initialConfigFile, profile, ...rest } = checked(
-    configSchema,
-    { ...recording?.simulator, ...given },
-    file,
-  );
-  const sources =
-    modules === undefined ? recording?.modules : await readModules(modules.map((name) => resolve(dirname(file), name)));
-  if (sources === undefined) throw new SimulatorError(`${file}: give modules or a recording`);
+  const sources = await readModules(modules.map((name) => resolve(dirname(file), name)));
   const family = familyNames.find((name) => profile?.startsWith(name));
   return {
     ...(family && { family }),
     ...rest,
     modules: sources,
-    ...(recording === undefined ? {} : { initialConfigXml: recording.configXml }),
     ...(hostKeyFile === undefined ? {} : { hostKey: await read(hostKeyFile, INPUT_LIMITS.secret) }),
     ...(initialConfigFile === undefined ? {} : { initialConfigXml: await read(initialConfigFile, INPUT_LIMITS.data) }),
   };
+}
+
+export async function readTrace(file: string): Promise<Trace> {
+  return checked(trace, parseJson(await readText(file, INPUT_LIMITS.simulator), file), file);
 }
 
 const shellSchema = z.strictObject({

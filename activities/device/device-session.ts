@@ -11,13 +11,15 @@ import type { ReadDocument } from "../../graph/documents/typed-documents.ts";
 import { resolveEndpoint } from "./contact/resolve-endpoint.ts";
 import { withHeartbeat } from "../heartbeat.ts";
 import type { OwnLogin } from "../../plan/section/own-login.ts";
-import type { ExchangeListener } from "../../plan/device-test/transcript.ts";
+import type { ServerClient } from "../../runtime/api/server-client.ts";
+import { SessionTrace } from "./session-trace.ts";
 import { type GateRequest, LoginGates } from "./login-gates.ts";
 
 /** What is kept back of an attempt's time for closing the session and reporting. */
 const RESERVE_MS = 10_000;
 
 export interface SessionRequest extends GateRequest {
+  readonly owner: GateRequest["owner"] & Pick<ServerClient, "recordTrace">;
   readonly registry: ProviderRegistry;
   readonly profile: DeviceProfile;
   /** Holds the certificates of a TLS endpoint. */
@@ -25,7 +27,6 @@ export interface SessionRequest extends GateRequest {
   /** On the clock of `performance.now()`, for an attempt that opens several sessions. */
   readonly deadline?: number | undefined;
   readonly maxMessageBytes?: number | undefined;
-  readonly onExchange?: ExchangeListener | undefined;
   /** Reference to the credentials that the session's own write makes valid. */
   readonly nextCredentials?: string | undefined;
 }
@@ -38,12 +39,13 @@ export function withDevice<T>(
   work: (connection: DeviceConnection, login: OwnLogin) => Promise<T>,
 ): Promise<T> {
   return withAttempt(async (attempt) => {
-    const { connection, login, gates } = await openDevice(request, attempt);
+    const { connection, login, gates, trace } = await openDevice(request, attempt);
     try {
       const result = await work(connection, login);
       gates.succeeded();
       return result;
     } catch (error) {
+      trace?.failed(error);
       throw gates.failed(error);
     } finally {
       await connection.close();
@@ -56,6 +58,7 @@ interface OpenDevice {
   readonly login: OwnLogin;
   /** The caller tells them how the session ended: gNMI may reject a login only at the first read. */
   readonly gates: LoginGates;
+  readonly trace: SessionTrace | undefined;
 }
 
 /** Every login to a device is made here. */
@@ -64,6 +67,8 @@ export async function openDevice(request: SessionRequest, { signal, deadline }: 
   const provider = registry.getEnabled(device.provider);
   const resolved = await resolveLogin(request);
   const gates = new LoginGates(request, signal);
+  const trace = SessionTrace.of(request);
+  for (const credentials of [resolved.credentials, resolved.nextCredentials ?? []].flat()) trace?.hide(credentials);
   try {
     const connection = await provider.connect({
       ...resolved,
@@ -72,14 +77,17 @@ export async function openDevice(request: SessionRequest, { signal, deadline }: 
       signal,
       deadline: request.deadline ?? deadline,
       maxMessageBytes: request.maxMessageBytes,
-      onExchange: request.onExchange,
+      trace: trace?.listener,
     });
     const { username, proof, enable } = resolved.credentials;
     const user = connection.ssh?.user ?? username;
     const login = { user, hasPassword: proof.kind === "password", hasEnable: enable !== undefined };
-    return { connection, login, gates };
+    return { connection: trace?.follow(connection) ?? connection, login, gates, trace };
   } catch (error) {
-    throw gates.failed(error);
+    const failure = gates.failed(error);
+    trace?.failed(error);
+    await trace?.send();
+    throw failure;
   }
 }
 

@@ -17,7 +17,6 @@ import { resolveDevice, runStep } from "./write/run-step.ts";
 import { saveRunning } from "./write/save.ts";
 import { verifyDevice } from "./write/verify.ts";
 import { runProbe } from "./device-test/probes.ts";
-import { ShellRecorder } from "./device-test/shell-recorder.ts";
 import { reportStep } from "./health/state-steps.ts";
 
 /** The end of an attempt's time is kept for closing sessions and reporting. */
@@ -34,31 +33,16 @@ export function createDeviceWriteActivities(services: WriteServices): DeviceWrit
     checkHealth: (batch) =>
       stateReports(services, batch, "after") ??
       eachDevice(batch, (request) => healthStep(services, request, batch.elapsedMs ?? 0)),
-    resolveDevices: (batch) =>
-      eachDevice(batch, (request) =>
-        batch.isTest === true
-          ? recorded(services, "restore", (own) => resolveDevice(own, request))
-          : resolveDevice(services, request),
-      ),
+    resolveDevices: (batch) => eachDevice(batch, (request) => resolveDevice(services, request)),
     testDevice: async (batch) => {
       const probed = await eachDevice(batch, async (request) => ({
         kind: "done",
-        found: await recorded(services, batch.probe, (own) => runProbe(own, request, batch)),
+        found: await runProbe(services, request, batch),
       }));
       return probed[0]?.found ?? { steps: [] };
     },
     saveRunning: (request) => withHeartbeat(() => saveRunning(services, request)),
   };
-}
-
-async function recorded<Result>(
-  services: WriteServices,
-  step: string,
-  work: (services: WriteServices) => Promise<Result>,
-): Promise<Result & { readonly transcript: string | undefined }> {
-  const recorder = new ShellRecorder();
-  const result = await work({ ...services, recorder });
-  return { ...result, transcript: await recorder.store(services.documents, step) };
 }
 
 /** Undefined unless the batch asks only for a report. */

@@ -29,11 +29,20 @@ export async function plannedRisk(
 
 export async function readSessionRisk(
   connection: DeviceConnection,
-  { shell }: DeviceProfile,
+  profile: DeviceProfile,
   before: DataTree,
   after: DataTree,
 ): Promise<SessionRisk> {
-  if (!canTraceSession(connection)) return NO_RISK;
-  if (shell?.access === undefined) return addressRisk(before, connection.address);
-  return sessionRisk(shell.access, await connection.traceSession(shell.access), before, after);
+  return (await sessionRiskOf(connection, profile))(before, after);
+}
+
+/** Asks the device for the session's path once, for any number of changes. */
+export async function sessionRiskOf(
+  connection: DeviceConnection,
+  { shell: { access } = {} }: DeviceProfile,
+): Promise<(before: DataTree, after: DataTree) => SessionRisk> {
+  if (!canTraceSession(connection)) return () => NO_RISK;
+  if (access === undefined) return (before) => addressRisk(before, connection.address);
+  const route = await connection.traceSession(access);
+  return (before, after) => sessionRisk(access, route, before, after);
 }

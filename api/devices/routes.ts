@@ -10,13 +10,14 @@ import {
 import { deviceOptions } from "../../server/inventory/devices/contact/device-options.ts";
 import { type AuthSettings, DEFAULT_AUTH } from "../../runtime/api/auth-settings.ts";
 import { isFromBrowser } from "../identity/caller.ts";
-import { recordingOf } from "../../server/operations/devices/recording.ts";
+import { walkReportOf } from "../../server/operations/devices/walk.ts";
+import { openTrace } from "../../server/operations/devices/open-trace.ts";
 import { deviceDetail } from "../../server/operations/devices/device-detail.ts";
 import { planDeviceTest } from "../../server/operations/devices/device-test.ts";
 import { getAnswer, startExec } from "../../server/operations/devices/exec.ts";
 import { testGroups } from "../../server/operations/devices/test-groups.ts";
 import { deviceViews } from "../../server/inventory/devices/device-views.ts";
-import { listDevices } from "../../server/inventory/devices/find-device.ts";
+import { findDevice, listDevices } from "../../server/inventory/devices/find-device.ts";
 import { loadInventory } from "../../server/operations/devices/load-inventory.ts";
 import { resolveDevice, saveDevice } from "../../server/operations/devices/recovery.ts";
 import {
@@ -91,7 +92,12 @@ export function addDeviceRoutes(app: FastifyInstance, context: RequestContext, o
     planDeviceTest(context, params.device, body, actor),
   );
   route(app, "GET /v1/device-tests", async ({ query }) => testGroups(store, await listDevices(store, query)));
-  route(app, "GET /v1/plans/:plan/recording", ({ params }) => recordingOf(context, params.plan));
+  route(app, "GET /v1/plans/:plan/walk-report", ({ params }) => walkReportOf(context, params.plan));
+  route(app, "POST /v1/traces", ({ body }) => openTrace(context, body.devices));
+  route(app, "DELETE /v1/traces/:trace", ({ params }) => context.traces.close(params.trace));
+  route(app, "GET /v1/devices/:device/trace", async ({ params }) =>
+    context.traces.ofDevice((await findDevice(store, params.device)).name),
+  );
 
   route(app, "POST /v1/probes", ({ body, actor, request }) => probeDevice(contacting(request), body, actor), upload);
   route(app, "GET /v1/probes/:probe", ({ params }) => probeReport(context, params.probe));

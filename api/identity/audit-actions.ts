@@ -28,6 +28,8 @@ const ACTIONS: Readonly<Partial<Record<string, string>>> = {
   "POST /v1/devices/:device/ports": "device.edit-ports",
   "POST /v1/devices/:device/accept-guessed-secrets": "device.accept-guessed-secrets",
   "POST /v1/devices/:device/secret-export": "device.secret-export",
+  "POST /v1/traces": "trace.start",
+  "DELETE /v1/traces/:trace": "trace.end",
   "POST /v1/probes": "device.probe",
   "POST /v1/fingerprints": "device.fingerprint",
   "POST /v1/inventory": "inventory.load",

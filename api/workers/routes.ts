@@ -49,6 +49,7 @@ export function addWorkerRoutes(app: FastifyInstance, context: RequestContext, o
     service.recordBehaviour((await findDevice(store, params.device)).id, body),
   );
   route(app, "POST /internal/v1/reads", ({ body }) => service.recordRead(body));
+  route(app, "POST /internal/v1/traces", ({ body }) => service.recordTrace(body), { bodyLimit: MAX_DOCUMENTS_BYTES });
   route(app, "POST /internal/v1/concurrent-changes", ({ body }) => service.concurrentChanges(body));
   route(app, "PUT /internal/v1/ciphertexts/:keyId/:hmac", ({ params, request }) =>
     service.putCiphertext(params, request.body as Uint8Array),

@@ -28,6 +28,8 @@ export interface CommandSpec<Options> {
   readonly options?: readonly Option[];
   /** Accepts more arguments than `usage` has, and reduces them to those. */
   readonly join?: (args: readonly string[], options: Options) => readonly string[];
+  /** For a command that logs in to devices: their names or selectors, or none for all. It adds `--trace`. */
+  readonly traces?: (args: readonly string[], options: Options) => readonly string[];
   readonly run: (call: CommandCall<Options>) => Promise<ExitCode>;
 }
 
@@ -55,7 +57,11 @@ export function addCommand<Options extends object>(parent: Command, cli: CliRun,
     .command(spec.usage)
     .description(spec.summary)
     .allowExcessArguments(spec.join !== undefined);
-  const flags = [...(spec.options ?? []), option("--json", "print the result as one JSON object")];
+  const tracing =
+    spec.traces === undefined
+      ? []
+      : [option("--trace <file>", "write the device sessions to this file, without secrets")];
+  const flags = [...(spec.options ?? []), ...tracing, option("--json", "print the result as one JSON object")];
   const rank = ({ helpGroupHeading }: Option): number =>
     OPTION_GROUPS.findIndex((name) => helpGroupHeading === `${name} options:`);
   for (const each of flags.sort((a, b) => rank(a) - rank(b))) command.addOption(each);
@@ -66,7 +72,7 @@ export function addCommand<Options extends object>(parent: Command, cli: CliRun,
   });
   command.addHelpText("after", `\nExamples:\n${spec.examples.map((line) => `  ${line}\n`).join("")}`);
   command.action(async () => {
-    const options = command.opts<Options & { readonly json?: true; readonly apply?: true }>();
+    const options = command.opts<Options & { readonly json?: true; readonly apply?: true; readonly trace?: string }>();
     const form: OutputForm = options.json === true ? "json" : "text";
     const session = createSession(cli.terminal, form);
     try {
@@ -74,7 +80,13 @@ export function addCommand<Options extends object>(parent: Command, cli: CliRun,
       if (options.apply === true && cli.terminal.ask === undefined)
         throw usageError("--apply needs a terminal. In a script, run: tenure approve PLAN --digest SHA256");
       const args = spec.join?.(command.args, options) ?? command.args;
-      cli.finish(await withZone(session.zone, () => spec.run({ session, args, options })));
+      const run = (): Promise<ExitCode> => spec.run({ session, args, options });
+      const traced = async (file: string): Promise<ExitCode> => {
+        const { withTrace } = await import("./trace-option.ts");
+        return withTrace(session, { file, devices: spec.traces?.(args, options) ?? [] }, run);
+      };
+      const { trace } = options;
+      cli.finish(await withZone(session.zone, trace === undefined ? run : () => traced(trace)));
       reportTimeDoubt(session);
     } catch (error) {
       session.progress.clear();
@@ -83,6 +95,10 @@ export function addCommand<Options extends object>(parent: Command, cli: CliRun,
     }
   });
 }
+
+/** For `traces`. */
+export const firstArgument = (args: readonly string[]): readonly string[] => args.slice(0, 1);
+export const allArguments = (args: readonly string[]): readonly string[] => args;
 
 /** An argument that commander has already validated. */
 export function argument(args: readonly string[], index: number): string {

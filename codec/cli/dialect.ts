@@ -119,11 +119,19 @@ function cachedPatterns(source: DialectSource): Pattern {
 const dialects = new WeakMap<SchemaModule, Dialect>();
 
 /** Undefined unless this is the schema of a CLI device. */
-export function dialectOf({ modules }: Schema): Dialect | undefined {
-  const module = modules.get(CLI_MODULE);
-  const source = module?.extensions.find(({ name }) => name === "dialect")?.argument;
-  if (module === undefined || source === undefined) return undefined;
-  return getOrCreate(dialects, module, () => readDialect(JSON.parse(source) as DialectSource));
+export function dialectOf(schema: Schema): Dialect | undefined {
+  const module = schema.modules.get(CLI_MODULE);
+  if (module === undefined || sourceText(module) === undefined) return undefined;
+  return getOrCreate(dialects, module, () => readDialect(dialectSourceOf(schema) ?? {}));
+}
+
+export function dialectSourceOf({ modules }: Schema): DialectSource | undefined {
+  const text = sourceText(modules.get(CLI_MODULE));
+  return text === undefined ? undefined : (JSON.parse(text) as DialectSource);
+}
+
+function sourceText(module: SchemaModule | undefined): string | undefined {
+  return module?.extensions.find(({ name }) => name === "dialect")?.argument;
 }
 
 const ADDRESS_TYPES = ["peer", "address", "cidr", "prefix"];

@@ -1,9 +1,18 @@
 /** Reads the `patterns` of a profile and of the profiles that it extends. */
 import { INTERFACE, interfaceType } from "./grammar/interface-names.ts";
 import { readGrammar } from "./grammar/read-grammar.ts";
-import { NotationError } from "./grammar/term.ts";
+import { NotationError, termText } from "./grammar/term.ts";
 import { BUILT_IN_TYPES } from "./grammar/word-types.ts";
-import { BODY, type Pattern, type Rule, type Spelling, type Token, UNMATCHED, isInnerText } from "./pattern.ts";
+import {
+  BODY,
+  PROPERTIES,
+  type Pattern,
+  type Rule,
+  type Spelling,
+  type Token,
+  UNMATCHED,
+  isInnerText,
+} from "./pattern.ts";
 import { type Draft, type Traits, finished, isParent, shapeProblem, slotsOf } from "./patterns/draft.ts";
 import { markFallbacks } from "./patterns/fallbacks.ts";
 import { type Fragments, type PatternLine, withFragments } from "./patterns/fragments.ts";
@@ -50,6 +59,7 @@ function addLines(parent: Draft, lines: readonly PatternLine[], outer: readonly 
     const properties = all.filter((word) => word.startsWith("%"));
     try {
       if (words[0] === "@blocks") addToBlocks(section, { ...line, text: all.slice(1).join(" ") });
+      else if (words[0] === "@amend") amend(section, line, words.slice(1), readRules(properties, declared));
       else if (line.text.startsWith("@")) declare(section, words, properties);
       else if (words.includes("=>")) parent.spellings.push(spellingOf(line, words, properties, declared));
       else addPattern(section, line, words, [...readRules(properties, declared), ...section.common]);
@@ -67,6 +77,42 @@ function addToBlocks({ parent, blocks, declared }: Section, line: PatternLine): 
   for (const block of [...found].filter(takesLine)) addLines(block, [line], blocks, declared);
 }
 
+/** `-NAME` drops an inherited property. The draft is copied, because `%like` shares it between blocks. */
+function amend(
+  section: Section,
+  line: PatternLine,
+  [name = "", ...dropped]: readonly string[],
+  rules: readonly Rule[],
+): void {
+  const old = section.parent.children.get(name);
+  if (old === undefined) throw new NotationError(`this block has no pattern named "${name}"`);
+  const unknown = dropped.find((word) => !word.startsWith("-") || !Object.hasOwn(PROPERTIES, word.slice(1)));
+  if (unknown !== undefined)
+    throw new NotationError(`write %PROPERTY to add one, or -PROPERTY to drop one, not ${unknown}`);
+  const ownRules = [...old.ownRules.filter((rule) => !dropped.includes(`-${rule.name}`)), ...rules];
+  const draft: Draft = {
+    ...old,
+    tokens: withSyntax(old.tokens, rules),
+    has: unconditional(ownRules),
+    ownRules,
+    spellings: [...old.spellings],
+    children: new Map(old.children),
+  };
+  setDraft(section, name, draft, line);
+}
+
+function setDraft({ parent, blocks, declared }: Section, name: string, draft: Draft, line: PatternLine): void {
+  parent.children.set(name, draft);
+  if (line.children.length > 0) addLines(draft, line.children, blocks, declared);
+  const problem = shapeProblem(draft);
+  if (problem !== undefined) throw new NotationError(problem);
+}
+
+/** A base that has lost the spelling since is no error. */
+function forgetSpellings({ spellings }: Draft, grammar: string): void {
+  spellings.splice(0, Infinity, ...spellings.filter((each) => termText(each.grammar) !== grammar));
+}
+
 function declare({ parent, declared, common }: Section, words: readonly string[], properties: readonly string[]): void {
   const [directive = "", name = "", ...rest] = words;
   if (BUILT_IN_TYPES.has(name) && directive === "@type") throw new NotationError(`${name} is a built-in type`);
@@ -74,10 +120,11 @@ function declare({ parent, declared, common }: Section, words: readonly string[]
   else if (directive === "@interfaces") declared.types.set(INTERFACE, interfaceType(words.slice(1)));
   else if (directive === "@condition") declared.selectors.set(`@${name}`, selectorOf(rest.join(" "), declared));
   else if (directive === "@each") common.push(...readRules(properties, declared));
+  else if (directive === "@forget") forgetSpellings(parent, words.slice(1).join(" "));
   else if (directive === "@fallback") markFallbacks(parent, words.slice(1));
   else
     throw new NotationError(
-      `${directive} is not one of @type, @interfaces, @condition, @define NAME, @use NAME, @each, @blocks and @fallback`,
+      `${directive} is not one of @type, @interfaces, @condition, @define NAME, @use NAME, @each, @blocks, @amend, @forget and @fallback`,
     );
 }
 
@@ -118,10 +165,7 @@ function addPattern(section: Section, line: PatternLine, words: readonly string[
     spellings: [...(model?.spellings ?? [])],
     children: new Map(model?.children),
   };
-  parent.children.set(name, draft);
-  if (line.children.length > 0) addLines(draft, line.children, blocks, declared);
-  const problem = shapeProblem(draft);
-  if (problem !== undefined) throw new NotationError(problem);
+  setDraft(section, name, draft, line);
 }
 
 /** A section may repeat a pattern only to extend its block, or to replace a line of a fragment. */

@@ -9,7 +9,7 @@ import type { DeviceOutcome } from "../plan-state.ts";
 import type { DecisionValue, SaveResult } from "../transaction-record.ts";
 import type { ApplyTransactionInput, ApplyTransactionResult, SaveDeviceInput } from "../workflows/transaction.ts";
 import type { List } from "../list.ts";
-import type { TestFindings, TestProbe } from "../../plan/device-test/report.ts";
+import type { TestFindings, TestProbe, WalkPosition } from "../../plan/device-test/report.ts";
 import type { PutCommit } from "../commit.ts";
 import type { Reason, ReasonFacts } from "../../plan/review/reason.ts";
 import type { StateSubject } from "../../plan/state/state-report.ts";
@@ -266,6 +266,10 @@ export interface ProbeRequest {
   /** It outlasts the rollback timer. */
   readonly waitMs: number;
   readonly port?: string | undefined;
+  /** For `walk`. */
+  readonly position?: WalkPosition | undefined;
+  /** For `walk-report`: the digests of the recorded parts. */
+  readonly parts?: readonly string[] | undefined;
 }
 
 /** How long the health checks of a device must keep passing. */
@@ -323,9 +327,7 @@ export interface DeviceWrites {
   /** Runs the health checks once. `busy`: one fails, but has settling time left after `elapsedMs`. */
   checkHealth(batch: HealthBatch & { readonly elapsedMs?: number | undefined }): Promise<readonly StepResult[]>;
   /** Carries out the decision: confirms and saves, or cancels and compensates. */
-  resolveDevices(
-    batch: Batch & { readonly isTest?: boolean },
-  ): Promise<readonly (Resolution & Pick<TestFindings, "transcript">)[]>;
+  resolveDevices(batch: Batch): Promise<readonly Resolution[]>;
   /** One probe of a device test. */
   testDevice(batch: Batch & ProbeRequest): Promise<TestFindings>;
   /** `token` is that of the device's lock. Requests of release 0.9 have none. */

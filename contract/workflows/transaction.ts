@@ -43,7 +43,7 @@ export interface ApplyTransactionInput {
   /** The spare port of a device test. */
   readonly testPort?: string | undefined;
 }
-export type TestRound = "rollback" | "confirm";
+export type TestRound = "walk" | "rollback" | "confirm";
 export interface ApplyTransactionResult {
   /** Of a round of a device test. */
   readonly findings?: readonly TestFindings[];

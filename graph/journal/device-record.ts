@@ -37,6 +37,8 @@ export interface DeviceRecord {
   readonly site?: string | undefined;
   /** Whether to save after a confirm. Absent: `startup` of the profile decides. */
   readonly save?: boolean | undefined;
+  /** Every session is traced. */
+  readonly tracing?: boolean | undefined;
   readonly commitClass?: "two-phase" | "self-guarded" | "direct" | "read-only" | undefined;
   readonly moduleSet: Digest | undefined;
   /** Of a CLI device whose dialect has changed: the module set that it had before the first change. */

@@ -2,6 +2,7 @@
 import type { WriteRules } from "../device/profile/write-rules.ts";
 
 export const TEST_STEPS = [
+  "walk",
   "locks",
   "validation",
   "insert",
@@ -16,6 +17,8 @@ export type TestStepName = (typeof TEST_STEPS)[number];
 
 /** The activities of a test, each with the step that fails if it throws. */
 export const STEP_OF = {
+  walk: "walk",
+  "walk-report": "walk",
   locks: "locks",
   validation: "validation",
   commit: "commit",
@@ -52,12 +55,20 @@ export interface TestedProfile {
   readonly provider: string;
 }
 
+/** The indexes of a file of a walk, and of its next line. */
+export interface WalkPosition {
+  readonly file: number;
+  readonly line: number;
+}
+
 export interface TestFindings {
   readonly steps: readonly TestStep[];
   readonly tested?: TestedProfile | undefined;
   readonly tickets?: readonly TicketResult[] | undefined;
-  /** The digest of its shell sessions. */
-  readonly transcript?: string | undefined;
+  /** The digest of the recorded part, and where the walk goes on; or the digest of its report. */
+  readonly walk?:
+    | { readonly part?: string; readonly next?: WalkPosition | undefined; readonly report?: string }
+    | undefined;
   /** Set if the plan can no longer be applied. */
   readonly ended?: "stale" | "expired";
   /** The fence refused the probe's write, so it was not sent. */
@@ -72,8 +83,8 @@ export interface TestReport {
   readonly tickets?: readonly TicketResult[];
   /** Absent in the reports of releases up to 0.13. */
   readonly notTried?: readonly string[];
-  /** The digests of its shell sessions, in order. */
-  readonly transcripts?: readonly string[];
+  /** The digest of the report of its walk. */
+  readonly walkReport?: string;
   /** A profile file with the overrides. Absent: there are none. */
   readonly profile?: { readonly name: string; readonly yaml: string };
 }
@@ -91,7 +102,9 @@ export function endsTest(steps: readonly TestStep[]): boolean {
 export function testReport(device: string, findings: readonly TestFindings[]): TestReport {
   const all = findings.flatMap(({ steps }) => steps);
   // Only a profile with `insertTest` has that step.
-  const names = TEST_STEPS.filter((name) => name !== "insert" || all.some(({ step }) => step === name));
+  const names = TEST_STEPS.filter(
+    (name) => (name !== "insert" && name !== "walk") || all.some(({ step }) => step === name),
+  );
   const steps = names.map((step): TestStep => {
     const results = all.filter((each) => each.step === step);
     const failure = results.find(({ verdict }) => verdict === "failed");
@@ -101,17 +114,17 @@ export function testReport(device: string, findings: readonly TestFindings[]): T
   const tested = findings.find((each) => each.tested !== undefined)?.tested;
   const rounds = findings.map(({ tickets = [] }) => tickets).filter((round) => round.length > 0);
   const tickets = rounds.find(hasFailed) ?? rounds.at(-1) ?? [];
-  const transcripts = findings.flatMap(({ transcript }) => transcript ?? []);
+  const walkReport = findings.find(({ walk }) => walk?.report !== undefined)?.walk?.report;
   const report = {
     passed: [...steps, ...tickets].every(({ verdict }) => verdict !== "failed" && verdict !== "not-run"),
     steps,
     overrides,
     notTried: untried(steps, tickets),
     ...(tickets.length > 0 && { tickets }),
-    ...(transcripts.length > 0 && { transcripts }),
+    ...(walkReport !== undefined && { walkReport }),
   };
   if (tested === undefined || Object.keys(overrides).length === 0) return report;
-  const name = `${tested.name}-${device}`.toLowerCase().replace(/[^a-z0-9]+/gu, "-");
+  const name = derivedProfileName(tested.name, device);
   const fields = { kind: "device-profile", name, provider: tested.provider, extends: tested.name, ...overrides };
   const yaml = Object.entries(fields)
     .map(([field, value]) => `${field}: ${typeof value === "string" ? value : `[${value.join(", ")}]`}\n`)
@@ -119,11 +132,23 @@ export function testReport(device: string, findings: readonly TestFindings[]): T
   return { ...report, profile: { name, yaml } };
 }
 
+export function derivedProfileName(profile: string, device: string): string {
+  return `${profile}-${device}`.toLowerCase().replace(/[^a-z0-9]+/gu, "-");
+}
+
+/** A failed walk ends a test before the steps that decide whether a device may be written. */
+export function hasOnlyWalked({ steps }: TestReport): boolean {
+  return hasFailed(steps.filter(({ step }) => step === "walk"));
+}
+
 function untried(steps: readonly TestStep[], tickets: readonly TicketResult[]): readonly string[] {
   const isLeftOut = ({ verdict }: TestStep | TicketResult): boolean => verdict === "skipped" || verdict === "not-run";
+  const others = steps.some(({ step }) => step === "walk")
+    ? "lines that the walk does not have"
+    : "changes other than one leaf (on an IOS or EOS switch, use --port)";
   const otherChanges =
     tickets.length === 0
-      ? ["changes other than one leaf (on an IOS or EOS switch, use --port)"]
+      ? [others]
       : ["other port settings", "changes outside the port (VLANs, port-channels, ACLs, AAA, routing)", "traffic"];
   return [
     ...steps.filter(isLeftOut).map(({ step }) => step),
@@ -144,6 +169,9 @@ export function reportLines(device: string, report: TestReport): readonly string
     `Test of ${device}: ${passed ? "passed" : "failed"}`,
     ...steps.map((each) => resultLine({ ...each, name: each.step })),
     ...(tickets === undefined ? [] : ["Tickets:", ...tickets.map(resultLine)]),
+    ...(report.walkReport === undefined
+      ? []
+      : [`For the report of the walk: tenure device test ${device} --plan PLAN --report FILE`]),
     ...(notTried === undefined ? [] : [`Not tried: ${notTried.join("; ")}.`]),
   ];
   if (profile === undefined) return lines;

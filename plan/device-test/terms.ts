@@ -2,15 +2,26 @@
 import type { Stored } from "../documents/fields.ts";
 import type { testTerms } from "../documents/header-schema.ts";
 import type { OperationDocument } from "../documents/operation-json.ts";
+import { counted } from "../text/value-text.ts";
 
 export type TestTerms = Stored<typeof testTerms>;
 
 /** Some devices count the timer in minutes. The longest must fit into one activity. */
 export const TIMER_SECONDS = { least: 5, usual: 60, most: 300 } as const;
 
-export function testTermsText({ timerSeconds, port }: TestTerms): string {
+export function testTermsText({ timerSeconds, port, walk }: TestTerms): string {
   const shut = port === undefined ? "" : ` ${port} stays shut down.`;
-  return `Device test: where the device offers it, the change rolls back once by a ${timerSeconds} s timer. It is then written, confirmed, saved, undone and saved again. Desired state does not change.${shut}`;
+  const walked =
+    walk === undefined
+      ? ""
+      : `Walk: ${counted(walk.lines, "line")} from ${walk.files.join(", ")}. Each is typed and removed, without a rollback timer; those commands are not listed here. The test below follows if every prediction was right. `;
+  return `${walked}Device test: where the device offers it, the change rolls back once by a ${timerSeconds} s timer. It is then written, confirmed, saved, undone and saved again. Desired state does not change.${shut}`;
+}
+
+/** A profile's `options` cannot mark its devices. */
+export function labRefusal(device: string, providerOptions: Readonly<Record<string, string>> = {}): string | undefined {
+  if (providerOptions["lab"] === "true") return undefined;
+  return `a walk interrupts traffic, and ${device} is not marked as a lab device. If it is one, run: tenure device set ${device} --provider-option lab=true`;
 }
 
 /** Why these operations are not harmless enough for a test; undefined if they are. */

@@ -1,4 +1,6 @@
 /** The leaf that a device test changes. */
+import { dialectOf } from "../../codec/cli/dialect.ts";
+import { CLI_MODULE } from "../../codec/cli/pattern.ts";
 import { type InstancePath, formatInstancePath, isAncestorPath } from "../../model/path.ts";
 import type { DataSchemaNode, LeafSchema } from "../../model/schema.ts";
 import { type DataTree, findNode, hasChildren, walkTree } from "../../model/tree.ts";
@@ -37,6 +39,17 @@ export function chooseTestLeaf({ tree, managementPaths, isOwned }: LeafChoice): 
     }
   }
   return best?.path;
+}
+
+/** For a new lab router on Linux, which prints an interface only once it has a setting. */
+export function loopbackDescription({ schema }: DataTree): InstancePath | undefined {
+  const port = dialectOf(schema)?.root.children.get("interface");
+  const [key] = port?.keys ?? [];
+  if (port?.has.vanishes === undefined || key === undefined || !port.children.has("description")) return undefined;
+  return [
+    { kind: "entry", module: CLI_MODULE, name: port.name, keys: [{ name: key.name, value: "lo" }] },
+    { kind: "node", module: CLI_MODULE, name: "description" },
+  ];
 }
 
 function isFreeText(node: DataSchemaNode): node is LeafSchema {

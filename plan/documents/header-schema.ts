@@ -134,6 +134,10 @@ export const testTerms = z.strictObject({
   /** The rollback timer of the test's confirmed commits. */
   timerSeconds: count,
   port: optional(text, "The spare port on which the test runs the tickets of the profile."),
+  walk: optional(
+    z.strictObject({ files: texts, lines: count, document: digest }),
+    "The configurations that a lab device is first walked through, and the digest of their encrypted text.",
+  ),
 });
 
 export const headerSchema = z.strictObject({

@@ -45,6 +45,7 @@ export const cliProvider: Provider = {
   defaultPorts: { ssh: 22 },
   profiles: [standardProfile("cli")],
   profileOptions: z.strictObject({
+    lab: z.enum(["true", "false"]).optional(),
     writeUntested: z.enum(["true", "false"]).optional(),
     disabledDaemons: z.string().optional(),
     skipReads: z.string().optional(),
@@ -72,11 +73,17 @@ type CliConnection = DeviceConnection &
   ReadOutput;
 
 async function connectCli(request: ConnectRequest): Promise<CliConnection> {
-  const { endpoint, credentials, profile, signal, deadline } = request;
+  const { endpoint, credentials, profile, signal, deadline, trace } = request;
   const { shell: rules = {}, dialect = {} } = profile;
   if (endpoint.kind !== "ssh")
     throw new ProviderError({ code: "InvalidArgument", message: "the CLI provider needs SSH" });
-  const connection = await connectSsh({ ...endpoint, credentials, signal, authentication: authenticationOf(profile) });
+  const connection = await connectSsh({
+    ...endpoint,
+    credentials,
+    signal,
+    trace,
+    authentication: authenticationOf(profile),
+  });
   const { target, address, localAddress, ssh, close, destroy } = connection;
   signal.addEventListener("abort", destroy, { once: true });
   try {
@@ -87,7 +94,7 @@ async function connectCli(request: ConnectRequest): Promise<CliConnection> {
       timeouts: replyTimeouts(profile),
       rules: rules.terminal === false ? { ...rules, prompt: `^${EXEC_PROMPT}$` } : rules,
       maxMessageBytes: request.maxMessageBytes,
-      onExchange: request.onExchange,
+      trace,
       skippedReads: z.string().safeParse(profile.options?.["skipReads"]).data?.split(","),
     };
     const shell = new Shell(

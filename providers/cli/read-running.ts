@@ -40,7 +40,7 @@ export async function readRunning(
   const lines = await withExtraLines(shell, dialect, running);
   const stated = facts.map((pattern) => new RegExp(pattern, "mu").exec(remarks)?.[0] ?? "");
   const digest = digestOfParts([textOf(lines), ...stated]);
-  return { digest, parse: () => withReplyDigest({ ...configRead(shell, schema, lines), remarks }, digest) };
+  return { digest, parse: () => withReplyDigest({ ...configRead(shell, schema, lines), remarks, lines }, digest) };
 }
 
 /** Without the guards, which refuse a router whose daemon is down. */

@@ -13,10 +13,9 @@ import {
   formatSeconds,
   remainingMs,
 } from "../transport/limits.ts";
-import { type Exchange, type ExchangeListener } from "../../plan/device-test/transcript.ts";
+import type { TraceListener } from "../../model/trace.ts";
 import { ReceivedText, lastRow } from "./received-text.ts";
 import { withoutNoise } from "./terminal-noise.ts";
-import { REDACTED } from "../../model/redacted.ts";
 
 export interface Reply {
   readonly output: string;
@@ -49,7 +48,7 @@ export interface ShellOptions extends SessionLimits {
   /** Names in `dialect.reads`. */
   readonly skippedReads?: readonly string[] | undefined;
   readonly maxMessageBytes?: number | undefined;
-  readonly onExchange?: ExchangeListener | undefined;
+  readonly trace?: TraceListener | undefined;
 }
 
 /** As `shown`, it names the wait for the first prompt. */
@@ -160,13 +159,15 @@ export class Shell {
   }
 
   async #exchange(command: string | undefined, expectation: Expectation): Promise<Reply> {
-    const { timeout = "request", shown = command } = expectation;
+    const { timeout = "request", shown = command, secrets } = expectation;
+    const { trace } = this.#options;
     const limitMs = remainingMs(this.target, this.#options, this.#options.timeouts[`${timeout}Ms`]);
     const started = performance.now();
     const isOpen = this.#failure === undefined;
     if (command !== undefined && isOpen) {
       this.#received = new ReceivedText();
       this.#stream.write(`${command}\n`);
+      trace?.({ kind: "sent", text: command, secrets });
     }
     const timer = setTimeout(() => {
       const lastLine = this.#lastRow(expectation);
@@ -178,27 +179,17 @@ export class Shell {
       const reply = await this.#awaitReply(command, expectation);
       this.#lastPrompt = reply.prompt;
       if (command !== undefined) this.roundTripMs = Math.min(this.roundTripMs, performance.now() - started);
-      this.#record({ command, ...reply }, expectation);
+      trace?.({ kind: "received", text: reply.output + reply.prompt, secrets });
       return reply;
     } catch (error) {
       // After an earlier failure, the text belongs to another command, perhaps a read or a secret.
-      if (isOpen) this.#record({ command, output: this.#received.tail.replace(/^.*\n?/u, "") }, expectation);
+      const echo = command === undefined ? "" : /^.*\n?/u;
+      if (isOpen) trace?.({ kind: "received", text: this.#received.text.replace(echo, ""), secrets });
       throw error;
     } finally {
       clearTimeout(timer);
       clearTimeout(stop);
     }
-  }
-
-  /** Without the login banner. A device may repeat any part of a secret, so the reply to one is left out too. */
-  #record({ command, output, prompt }: Exchange, { secrets = [], timeout, shown }: Expectation): void {
-    const hasSecret = secrets.length > 0;
-    this.#options.onExchange?.({
-      command: hasSecret ? REDACTED : command,
-      output: hasSecret || shown === LOGIN ? "" : output,
-      prompt: prompt && hasSecret ? deviceText(prompt, secrets) : prompt,
-      isRead: timeout === "read",
-    });
   }
 
   async #awaitReply(command: string | undefined, expectation: Expectation): Promise<Reply> {

@@ -64,17 +64,14 @@ async function connect(request: ConnectRequest): Promise<GnmiConnection> {
 }
 
 function openChannel(
-  { endpoint, credentials, nextCredentials, profile, signal, deadline, maxMessageBytes = Infinity }: ConnectRequest,
+  { endpoint, profile, maxMessageBytes = Infinity, ...request }: ConnectRequest,
   maxReplyBytes: number,
 ): GrpcChannel {
   if (endpoint.kind !== "tls")
     throw new ProviderError({ code: ProviderErrorCode.InvalidArgument, message: "gNMI does not run over SSH" });
   return new GrpcChannel({
+    ...request,
     endpoint,
-    credentials,
-    nextCredentials,
-    signal,
-    deadline,
     maxReplyBytes,
     maxMessageBytes: Math.min(maxMessageBytes, maxReplyBytes),
     errorRules: profile.errors,

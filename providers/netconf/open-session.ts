@@ -12,7 +12,7 @@ import {
 } from "./client/netconf-session.ts";
 
 export function openSession(
-  { endpoint, credentials, profile, signal, deadline, maxMessageBytes }: ConnectRequest,
+  { endpoint, credentials, profile, signal, deadline, maxMessageBytes, trace }: ConnectRequest,
   listeners: Pick<SessionOptions, "onNotification"> = {},
 ): Promise<NetconfSession> {
   const options = {
@@ -22,12 +22,13 @@ export function openSession(
     limits: maxMessageBytes === undefined ? {} : { maxMessageBytes },
     signal,
     deadline,
+    trace,
     ...listeners,
   };
   if (endpoint.kind === "tls") return openOverTls(endpoint, options);
   return openNetconfSession({
     ...options,
-    ssh: { ...endpoint, credentials, authentication: authenticationOf(profile) },
+    ssh: { ...endpoint, credentials, trace, authentication: authenticationOf(profile) },
   });
 }
 

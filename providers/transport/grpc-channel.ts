@@ -9,12 +9,14 @@ import {
   type ServiceError,
   status as Status,
 } from "@grpc/grpc-js";
+import type { TraceListener } from "../../model/trace.ts";
 import type { ErrorRule } from "../../plan/device/profile/error-rules.ts";
 import type { TlsEndpoint } from "../capability.ts";
 import { ProviderError, ProviderErrorCode, isProviderError } from "../error.ts";
 import { RpcEffect } from "./classify-error.ts";
 import { HandshakeCredentials, loginMetadata } from "./grpc-credentials.ts";
 import { type GrpcStatus, type SentCall, grpcError, malformedError, tooLargeError } from "./grpc-error.ts";
+import { type CallTrace, traceCall } from "./grpc-trace.ts";
 import { type SessionLimits, formatSeconds, remainingMs } from "./limits.ts";
 import { connectForLogin, connectionError, targetOf } from "./tls-connection.ts";
 import { RequestLogin, type SessionCredentials } from "./request-login.ts";
@@ -25,6 +27,7 @@ export interface GrpcChannelOptions extends SessionLimits, SessionCredentials {
   readonly maxReplyBytes: number;
   readonly maxMessageBytes: number;
   readonly errorRules?: readonly ErrorRule[] | undefined;
+  readonly trace?: TraceListener | undefined;
 }
 
 export interface GrpcCall<Response> {
@@ -144,6 +147,8 @@ export class GrpcChannel {
         options,
       );
       const responses: Response[] = [];
+      const trace = this.#trace(path, request, call);
+      if (trace !== undefined) stream.on("data", trace.received).on("error", trace.failed);
       stream.on("metadata", attempt.noteHeaders);
       stream.on("error", (status: ServiceError) => reject(attempt.errorOf(status)));
       stream.on("data", (response: Response) => {
@@ -178,12 +183,14 @@ export class GrpcChannel {
     }, attempt.timeoutMs);
     const { maxReplyBytes } = this.#options;
     let budget = maxReplyBytes;
+    const trace = this.#trace(method.path, request, call);
     try {
       this.#options.credentials.gate?.proving();
       stream.write(request);
       for await (const [response, size] of stream as AsyncIterable<[Response, number]>) {
         budget -= FRAME_HEADER_BYTES + size;
         if (budget < 0) throw tooLargeError({ ...attempt.describe(), maxReplyBytes });
+        trace?.received(response);
         const failure = call.failureIn?.(response);
         if (failure !== undefined) throw attempt.errorOf(failure);
         this.#options.credentials.gate?.accepted();
@@ -194,11 +201,17 @@ export class GrpcChannel {
         yield response;
       }
     } catch (error) {
+      if (isStatus(error)) trace?.failed(error);
       throw isStatus(error) ? attempt.errorOf(error) : error;
     } finally {
       clearTimeout(timer);
       stream.cancel();
     }
+  }
+
+  #trace<Response>(path: string, request: unknown, { secrets }: GrpcCall<Response>): CallTrace | undefined {
+    const { trace } = this.#options;
+    return trace && traceCall(trace, path, request, secrets);
   }
 
   #limits(): SessionLimits {

@@ -1,5 +1,6 @@
 /** HTTP/1.1 to one device, on the shared TLS code. Sends each request once for each login, and follows no redirect. */
 import { Client, type Dispatcher, errors } from "undici";
+import type { TraceListener } from "../../model/trace.ts";
 import type { Credentials, TlsEndpoint } from "../capability.ts";
 import { ProviderError, ProviderErrorCode, isProviderError } from "../error.ts";
 import { type ReplyFailure, RpcEffect, classifyReplyFailure } from "./classify-error.ts";
@@ -12,6 +13,7 @@ import { RequestLogin, type SessionCredentials } from "./request-login.ts";
 export interface HttpChannelOptions extends SessionLimits, SessionCredentials {
   readonly endpoint: TlsEndpoint;
   readonly maxReplyBytes: number;
+  readonly trace?: TraceListener | undefined;
 }
 
 export interface HttpRequest {
@@ -38,6 +40,9 @@ const REMEDIES: Partial<Record<ProviderErrorCode, string>> = {
   [ProviderErrorCode.LimitExceeded]: "raise options.maxReplyMiB in the device profile",
   [ProviderErrorCode.ProtocolError]: "check that this port serves RESTCONF, and options.root in the device profile",
 };
+
+/** Any other may hold a session's cookie. */
+const TRACED_HEADERS = ["content-type", "etag", "last-modified", "location", "allow", "accept-patch", "server"];
 
 export class HttpChannel {
   /** `host:port`. */
@@ -90,12 +95,27 @@ export class HttpChannel {
 
   /** Resolves with a complete reply of any status. Throws only ProviderError. */
   async send(request: HttpRequest): Promise<HttpReply> {
-    const reply = await this.#sendOnce(request);
+    const reply = await this.#sendOnce(request).catch((error: unknown) => {
+      this.#trace(request, undefined);
+      throw error;
+    });
+    this.#trace(request, reply);
     if (reply.status === 401) return this.#login.switchAfterRejection() ? this.send(request) : reply;
     this.#login.noteAccepted();
     // Anybody may get host-meta, a redirect or an error page.
     if (reply.status < 300 && !request.path.startsWith("/.well-known/")) this.#options.credentials.gate?.accepted();
     return reply;
+  }
+
+  /** A request is reported with its reply, so that those which overlap stay in pairs. */
+  #trace({ method, path, headers, body = "" }: HttpRequest, reply: HttpReply | undefined): void {
+    const { trace } = this.#options;
+    if (trace === undefined) return;
+    const sent = Object.entries(headers).map((header) => header.join(": "));
+    trace({ kind: "sent", text: [`${method} ${path}`, ...sent, "", body].join("\n"), secrets: this.secrets });
+    if (reply === undefined) return;
+    const received = TRACED_HEADERS.flatMap((name) => reply.header(name)?.replace(/^/u, `${name}: `) ?? []);
+    trace({ kind: "received", text: [reply.status, ...received, "", Buffer.from(reply.body).toString()].join("\n") });
   }
 
   async #sendOnce(request: HttpRequest): Promise<HttpReply> {

@@ -16,6 +16,7 @@ import type { LoginAttempt, LoginResult } from "../../contract/api/credentials/r
 import type { LoginPermission } from "../../contract/api/credentials/views.ts";
 import type { OwnChange } from "../../contract/activities/observation.ts";
 import type { ReadReport } from "../../contract/read-report.ts";
+import type { TracedSession } from "../../model/trace.ts";
 
 type SealedName = Readonly<Record<"keyId" | "hmac", string>>;
 
@@ -43,6 +44,7 @@ export interface ServerClient {
   recordBehaviour(device: string, learned: Lesson): Promise<void>;
   /** Returns at once: the server records the read in the background. */
   recordRead(report: ReadReport): Promise<void>;
+  recordTrace(session: TracedSession): Promise<void>;
   /** What other plans may have written to a device, by id, that desired state did not have at this revision. */
   concurrentChanges(planned: { readonly device: string; readonly revision: number }): Promise<readonly OwnChange[]>;
   /** May this credential be sent now? Waits while other logins are testing it. */
@@ -161,6 +163,9 @@ export function serverClient(
     },
     recordRead: async (body) => {
       await text("POST /internal/v1/reads", { body });
+    },
+    recordTrace: async (body) => {
+      await text("POST /internal/v1/traces", { body });
     },
     concurrentChanges: (body) => call("POST /internal/v1/concurrent-changes", { body }),
     askLogin: async (body) => (await call("POST /internal/v1/login-permits", { body })).permission,

@@ -1,4 +1,5 @@
 /** What the server's steps share: the store, the policies and the caches. */
+import { Traces } from "./devices/traces.ts";
 import type { DeviceReference } from "../../contract/device-reference.ts";
 import { FailureType } from "../../contract/failure.ts";
 import { DEFAULT_TIMING, type TransactionTiming } from "../../contract/workflows/transaction.ts";
@@ -79,6 +80,7 @@ export interface ServerContext
   /** By the id of a late device, when a person last asked for an attempt at once. */
   readonly retryTimes: Map<string, number>;
   readonly readMemory: ReadMemory;
+  readonly traces: Traces;
   readonly logDefect: (error: Error) => void;
   readonly read: (digest: string) => Promise<string>;
   readonly profileOf: (device: DeviceRecord) => DeviceProfile;
@@ -108,6 +110,7 @@ export function serverContext({
   const schemas = new SchemaCache(read);
   const currentGoals = new CurrentGoals(store, goalNotes);
   const goals = new GoalCache(store, schemas, currentGoals);
+  const traces = new Traces();
   const deviceProfile = ({ provider, profile, chosenProfile }: DeviceRecord): DeviceProfile =>
     profileOf(registry.get(provider), profiles[provider] ?? [], chosenProfile ?? profile);
   return {
@@ -134,12 +137,16 @@ export function serverContext({
     readTimes: new Map(),
     retryTimes: new Map(),
     readMemory: new ReadMemory(),
+    traces,
     read,
     schemaOf: (moduleSet) => schemas.get(moduleSet),
     profileOf: deviceProfile,
     quirksOf: (device) => deviceProfile(device).quirks,
     isSecret: (device, node, text) => isSecretLeaf(deviceProfile(device), node, text),
-    referenceOf: async (device) => referenceOf(store, device, deviceProfile(device)),
+    referenceOf: async (device) => ({
+      ...(await referenceOf(store, device, deviceProfile(device))),
+      ...traces.flagFor(device.name),
+    }),
     async device(id) {
       const device = await store.device(id);
       if (device === undefined) throw new RefusedError(`no device ${id}`, []);
@@ -175,6 +182,7 @@ async function referenceOf(store: GraphStore, record: DeviceRecord, profile: Dev
     providerOptions: record.providerOptions,
     timeouts: record.timeouts === undefined ? profile.timeouts : { ...profile.timeouts, ...record.timeouts },
     save: record.save,
+    tracing: record.tracing,
     site: record.site,
     commitClass: record.commitClass,
     profile: record.chosenProfile ?? record.profile,

@@ -1,21 +1,20 @@
 /** `tenure device test` from the command line to the device's state. The tests share their waits for rollback timers. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { PlanDetail } from "../../contract/api/plans/views.ts";
 import { readApiAccess } from "../../runtime/api/api-access.ts";
 import { serverClient } from "../../runtime/api/server-client.ts";
-import { readModules, readSimulatorConfig } from "../../simulator/simulator-config.ts";
-import { type Simulator, startSimulator } from "../../simulator/simulator.ts";
+import { readModules } from "../../simulator/simulator-config.ts";
+import { type Simulator } from "../../simulator/simulator.ts";
 import { eventually } from "../support/eventually.ts";
-import { LOGIN, type Site, TWO_PORTS, startSite, writesTo } from "../support/pipeline-site.ts";
+import { type Site, TWO_PORTS, startSite, writesTo } from "../support/pipeline-site.ts";
 import { ciSet } from "../support/resources/ci-sets.ts";
 import { runInProcess } from "../support/run-cli.ts";
 
 const YANG = fileURLToPath(new URL("../../examples/yang", import.meta.url));
-const SECRET = "not for a recording";
-const SYSTEM = `<system xmlns="urn:tenure:demo:system"><contact>noc</contact><management><shared-secret>${SECRET}</shared-secret></management></system>`;
+const SYSTEM = `<system xmlns="urn:tenure:demo:system"><contact>noc</contact></system>`;
 const TIMER = "--timer=20";
 
 let site: Site;
@@ -46,7 +45,7 @@ function verdicts({ outcomes }: PlanDetail): string | undefined {
   return outcomes[0]?.test?.steps.map(({ verdict }) => verdict).join(" ");
 }
 
-test.concurrent("a two-phase device passes, and the simulator plays its recording", async () => {
+test.concurrent("a two-phase device passes", async () => {
   const [device] = await site.imported(["full"], {
     offer: { startup: "offered" },
     initialConfigXml: TWO_PORTS + SYSTEM,
@@ -63,15 +62,8 @@ test.concurrent("a two-phase device passes, and the simulator plays its recordin
   expect(device.configXml("startup")).toBe(device.configXml("running"));
   expect(await site.drift(["full"])).toMatchObject([{ kind: "in-sync" }]);
 
-  const [recording, config] = [join(site.folder, "recording.json"), join(site.folder, "player.json")];
-  const shown = await run("device", "test", "full", `--plan=${plan.plan}`, `--record=${recording}`);
+  const shown = await run("device", "test", "full", `--plan=${plan.plan}`);
   expect(shown).toMatchObject({ code: 0, out: expect.stringContaining("Test of full: passed") });
-  for (const secret of [SECRET, LOGIN.password]) expect(readFileSync(recording, "utf8")).not.toContain(secret);
-  writeFileSync(config, JSON.stringify({ name: "player", recording, users: [LOGIN] }));
-  const player = await startSimulator(await readSimulatorConfig(config));
-  site.atEnd(() => player.stop());
-  expect(player.configXml("running")).toMatch(/<contact>noc<\/contact>/u);
-  expect(player.configXml("running")).not.toContain("shared-secret");
 });
 
 /** Acts as a worker that announces a save and freezes. It borrows the lock of a drift check. */

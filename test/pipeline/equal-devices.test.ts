@@ -90,6 +90,6 @@ test("a selector tests one ready device of each group that is not covered, and s
   expect((await cli.tenure("device test c*")).text).toBe(
     "c1..c3: covered by the test of c2.\nc4: covered by the test of c4.\nNo test is needed.\n",
   );
-  for (const line of ["device test c* c1", "device test c* --apply --record r.json"])
+  for (const line of ["device test c* c1", "device test c* --apply --report r.json"])
     expect((await cli.tenure(line)).code).toBe(2);
 });

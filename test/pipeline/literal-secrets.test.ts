@@ -311,7 +311,8 @@ test("case 384: no GET route shows a viewer a secret", async () => {
   expect(unanswered).toMatchInlineSnapshot(`
     [
       "/v1/webhooks",
-      "/v1/plans/:plan/recording",
+      "/v1/plans/:plan/walk-report",
+      "/v1/devices/:device/trace",
       "/v1/device-options",
       "/v1/inbox",
       "/v1/check",

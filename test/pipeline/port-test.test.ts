@@ -1,4 +1,4 @@
-/** `tenure device test --port` on simulated switches, and the replay of its recording. */
+/** `tenure device test --port` on simulated switches, and the replay of its trace. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -6,17 +6,17 @@ import { ShellSession } from "../../simulator/shell/shell-session.ts";
 import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
 import { startingConfig } from "../../simulator/shell/starting-config.ts";
 import { commandLine, linesService } from "../support/cli/lab.ts";
-import { replayRecording } from "../support/cli/replay-recording.ts";
+import { replayWrites } from "../support/cli/replay-writes.ts";
 import { eventually } from "../support/eventually.ts";
 import { LOGIN, startSite } from "../support/pipeline-site.ts";
 
 const ENABLE = "hidden-enable";
-const SECRETS = "snmp-server community hidden-community ro\nexample unknown hidden-word\n";
+const SECRETS = "snmp-server community hidden-community ro\nexample unknown-key hidden-word\n";
 const WRITE = ["write", "as predicted"];
 const TIMED = ["timed write", "as predicted"];
-const WITH_TIMER = [...TIMED, ...TIMED, "confirm", "save", ...WRITE];
+const WITH_TIMER = [...TIMED, ...TIMED, "confirm", "save", ...WRITE, "save"];
 const SHELLS = [
-  { release: "ios-15", port: "gi1/0/8", timer: 60, events: [...WRITE, "save", ...WRITE] },
+  { release: "ios-15", port: "gi1/0/8", timer: 60, events: [...WRITE, "save", ...WRITE, "save"] },
   { release: "eos-4.35", port: "Et8", timer: 15, events: WITH_TIMER },
 ];
 const LONG_SHELLS = [
@@ -49,18 +49,20 @@ async function added(name, release = "ios-15", options = []) {
 /** Runs the test, and checks that the switch ends as it began. */
 async function tested({ device, log }, name, plan) {
   const before = device.fullText();
+  await site.api.post("/traces", { devices: [name] });
   await site.approve(plan);
   // Two timers of IOS take longer than one wait may.
   if (/^archive$/mu.test(before)) await eventually("the confirm", () => log.includes("configure confirm") || undefined);
   const { outcomes } = await site.waitForPlan(plan.plan);
+  const { text } = await cli.tenure(`device test ${name} --plan ${plan.plan}`);
   const file = join(site.folder, `${name}.json`);
-  const { text } = await cli.tenure(`device test ${name} --plan ${plan.plan} --record ${file}`);
+  await cli.ok(`device trace ${name} ${file}`);
   expect(device.fullText(), text).toBe(before);
-  return { report: outcomes[0].test, text, recording: readFileSync(file, "utf8") };
+  return { report: outcomes[0].test, text, trace: readFileSync(file, "utf8") };
 }
 
 test.concurrent.for(process.env["TENURE_TEST_LONG"] ? [...SHELLS, ...LONG_SHELLS] : SHELLS)(
-  "$release runs the approved tickets, and its recording replays",
+  "$release runs the approved tickets, and its trace replays",
   async ({ release, port, timer, events }) => {
     const name = release.replace(".", "-");
     const shell = await added(name, release);
@@ -69,16 +71,16 @@ test.concurrent.for(process.env["TENURE_TEST_LONG"] ? [...SHELLS, ...LONG_SHELLS
     const review = await cli.ok(`plan show ${plan.plan}`);
     expect(shell.log.filter((line) => line.startsWith("configure"))).toEqual([]);
 
-    const { report, text, recording } = await tested(shell, name, plan);
+    const { report, text, trace } = await tested(shell, name, plan);
     expect(text).toMatch(/Test of \S+ passed[^]*Not tried: .*traffic/u);
     expect(report.tickets.map(({ verdict }) => verdict)).toEqual(Array(9).fill("passed"));
     const fixed = /^(?:(?:do )?show |terminal |configure |commit|enable$|end$|write memory$)/u;
     const shown = review.replace(/\s+/gu, " ");
     expect(shell.log.filter((line) => !fixed.test(line) && !shown.includes(line))).toEqual([]);
     for (const secret of [ENABLE, "hidden-community", "hidden-word", LOGIN.password])
-      expect(recording.includes(secret), secret).toBe(false);
-    expect(JSON.parse(recording).configXml).toContain("<hostname");
-    expect(await replayRecording(JSON.parse(recording).shell)).toEqual(events);
+      expect(trace.includes(secret), secret).toBe(false);
+    expect(trace).toContain("hostname ");
+    expect(await replayWrites(JSON.parse(trace))).toEqual(events);
   },
 );
 
@@ -86,22 +88,22 @@ test.concurrent("a line that the switch ignores fails its ticket and the replay"
   const shell = await added("deaf");
   shell.fault = (line, run) => (line.startsWith("storm-control") ? "" : run());
   const plan = await cli.plan("device test deaf --port Gi1/0/8 --skip portfast");
-  const { report, text, recording } = await tested(shell, "deaf", plan);
+  const { report, text, trace } = await tested(shell, "deaf", plan);
   expect(report.tickets.filter(({ verdict }) => verdict !== "passed")).toMatchObject([
     { name: "portfast", verdict: "skipped" },
     { name: "storm-control", verdict: "failed", detail: expect.stringContaining("found no line") },
   ]);
   expect(text).toMatch(/Test of deaf: failed[^]*Not tried: .*ticket portfast/u);
-  await expect(replayRecording(JSON.parse(recording).shell)).rejects.toThrow("storm-control");
+  await expect(replayWrites(JSON.parse(trace))).rejects.toThrow("storm-control");
 });
 
 test.concurrent("a save that never ends is no reason to turn saving off", async () => {
   const shell = await added("mute");
   shell.fault = (line, run) => (line === "write memory" ? "Wait [busy]: " : run());
-  const { report, text, recording } = await tested(shell, "mute", await cli.plan("device test mute"));
+  const { report, text, trace } = await tested(shell, "mute", await cli.plan("device test mute"));
   expect(text).toMatch(/save +failed .*Wait/u);
   expect(report.overrides).toEqual({});
-  expect(recording.includes("Wait [busy]")).toBe(true);
+  expect(trace.includes("Wait [busy]")).toBe(true);
 });
 
 test.concurrent("only a spare port is tested", async () => {

@@ -7,7 +7,7 @@ import { loadProfile } from "../../client/cli/offline/profile-file.ts";
 import { prepare } from "../../providers/cli/login.ts";
 import { cliWriter, mechanismOf } from "../../providers/cli/write/cli-writer.ts";
 import { scriptedShell } from "../support/cli/scripted-shell.ts";
-import { replayRecording } from "../support/cli/replay-recording.ts";
+import { replayWrites } from "../support/cli/replay-writes.ts";
 
 const ROOT = process.env["TENURE_DIALOGUE_DIR"];
 const NETOPS = "netops/components/netops-admin/tests/fixtures";
@@ -36,10 +36,9 @@ function save(shell, profile) {
   return cliWriter(shell, profile, { requireIdle: () => Promise.resolve() }).saving.save();
 }
 
-describe.skipIf(!has("recordings"))("recordings of tenure device test", () => {
-  test.for(filesIn("recordings"))("%s replays", async (file) => {
-    const { shell } = JSON.parse(textOf("recordings", file));
-    expect(await replayRecording(shell)).toContain("as predicted");
+describe.skipIf(!has("traces"))("traces of tenure device test", () => {
+  test.for(filesIn("traces"))("%s replays", async (file) => {
+    expect(await replayWrites(JSON.parse(textOf("traces", file)))).toContain("as predicted");
   });
 });
 
@@ -65,7 +64,7 @@ describe.skipIf(!has(NETOPS))("netops", () => {
       // This reply is not among the recordings.
       ["show archive config", "%No Rollback Confirmed Change pending\n"],
     ]);
-    await mechanism.begin({}, TIMER);
+    await mechanism.begin(TIMER);
     await mechanism.finish(TIMER);
     expect((await mechanism.confirmedCommit.cancel()).kind).toBe("done");
   });
@@ -78,7 +77,7 @@ describe.skipIf(!has(NETOPS))("netops", () => {
   test("IOS refuses a second timer", async () => {
     const refusal = ios("iolxe", "configure-terminal-revert-timer__second-while-pending");
     const { mechanism } = await session("ios", [archive("iolxe"), ["configure terminal revert", refusal]]);
-    await expect(mechanism.begin({}, TIMER)).rejects.toThrow("already activated");
+    await expect(mechanism.begin(TIMER)).rejects.toThrow("already activated");
   });
 
   test("IOS saves", async () => {
@@ -96,7 +95,7 @@ describe.skipIf(!has(NETOPS))("netops", () => {
       ["configure session", eos("configure-session-abort__timer-armed.txt")],
       sessions("fired"),
     ]);
-    await mechanism.begin({}, TIMER);
+    await mechanism.begin(TIMER);
     await mechanism.finish(TIMER);
     expect((await mechanism.confirmedCommit.cancel()).kind).toBe("done");
   });
@@ -114,7 +113,7 @@ describe.skipIf(!has(NETOPS))("netops", () => {
   test("EOS refuses a second timer", async () => {
     const refusal = ["commit timer", eos("commit-timer__rejected-other-pending.txt")];
     const { mechanism } = await session("eos", [opening, refusal]);
-    await mechanism.begin({}, TIMER);
+    await mechanism.begin(TIMER);
     await expect(mechanism.finish(TIMER)).rejects.toThrow("Cannot commit");
   });
 

@@ -1,4 +1,4 @@
-/** An approved device test becomes two transactions: one is left to roll back, one is confirmed and then undone. */
+/** An approved device test becomes two transactions: one is left to roll back, one is confirmed and then undone. A walk precedes them. */
 import { isStored } from "../../contract/list.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import { attemptId } from "../../contract/workflows.ts";
@@ -10,7 +10,7 @@ import type { MadePlan } from "../plan/make-plan.ts";
 import { type PlanRun, enter, nameOf } from "../plan/plan-run.ts";
 import { runTransaction, transactionInput } from "../plan/run-transactions.ts";
 
-export async function runTest(run: PlanRun, made: MadePlan, { timerSeconds, port }: TestTerms): Promise<void> {
+export async function runTest(run: PlanRun, made: MadePlan, { timerSeconds, port, walk }: TestTerms): Promise<void> {
   const [device] = isStored(made.devices) ? [] : made.devices;
   if (device === undefined) throw new RangeError("a device test needs one device");
   const timing = { ...run.input.timing, confirmWindowMs: timerSeconds * 1000 };
@@ -21,15 +21,20 @@ export async function runTest(run: PlanRun, made: MadePlan, { timerSeconds, port
       test,
       testPort: port,
     });
-  run.unstarted = 2;
+  const rounds: readonly TestRound[] = [...(walk === undefined ? [] : (["walk"] as const)), "rollback", "confirm"];
+  run.unstarted = rounds.length;
   await enter(run, PlanState.applying);
   const deadline = deviceDeadline(run);
   if (deadline !== undefined) await awaitDevice(run, device, deadline);
 
-  const first = await round("rollback", `${attemptId(run.input)}/rollback`);
-  const goesOn = isComplete(first) && first.findings?.some(({ steps }) => endsTest(steps)) === false;
-  const results = goesOn ? [first, await round("confirm", attemptId(run.input))] : [first];
-  const last = results.at(-1) ?? first;
+  const results: ApplyTransactionResult[] = [];
+  for (const each of rounds) {
+    const result = await round(each, each === "confirm" ? attemptId(run.input) : `${attemptId(run.input)}/${each}`);
+    results.push(result);
+    if (!isComplete(result) || result.findings?.some(({ steps }) => endsTest(steps)) !== false) break;
+  }
+  const last = results.at(-1);
+  if (last === undefined) throw new RangeError("a device test has a round");
   const name = nameOf(run, device.device);
   const test = testReport(
     name,

@@ -3,9 +3,18 @@
  * restores the device, and so does recovery after an interruption.
  */
 import { condition, executeChild } from "@temporalio/workflow";
+import type { ProbeRequest } from "../../contract/activities/transaction.ts";
+import { isHistoryFull } from "../fleet/history-limit.ts";
 import { workflowId } from "../../contract/workflows.ts";
 import type { ApplyTransactionResult, TestRound } from "../../contract/workflows/transaction.ts";
-import { STEP_OF, type TestFindings, type TestProbe, type TestStep, endsTest } from "../../plan/device-test/report.ts";
+import {
+  STEP_OF,
+  type TestFindings,
+  type TestProbe,
+  type TestStep,
+  type WalkPosition,
+  endsTest,
+} from "../../plan/device-test/report.ts";
 import { transactionControl } from "../activity-proxies.ts";
 import { failureText } from "../failure-text.ts";
 import { activitiesFor } from "../transaction/batches.ts";
@@ -37,12 +46,25 @@ export class TestRun {
   async write(token: number): Promise<void> {
     const [run] = this.#state.runs;
     this.#token = token;
-    if (run !== undefined) await this.#writeTo(run);
+    if (run !== undefined) await (this.#round === "walk" ? this.#walk(run) : this.#writeTo(run));
     this.#state.abort ??= {
       kind: "aborted",
       reason: ROUND_OVER,
       causes: [{ code: "test-undone", message: ROUND_OVER }],
     };
+  }
+
+  /** Each activity is one session, and says where the next goes on. */
+  async #walk(run: DeviceRun): Promise<void> {
+    enterStep(this.#state, "writing");
+    enterPhase(this.#state, [run], "writing");
+    let position: WalkPosition | undefined = { file: 0, line: 0 };
+    while (position !== undefined && !isAborting(this.#state) && !isHistoryFull()) {
+      if (!(await this.#probe(run, "walk", { position }))) return;
+      position = this.#findings.at(-1)?.walk?.next;
+    }
+    if (position !== undefined)
+      this.#note({ step: "walk", verdict: "failed", detail: "it was stopped before its end" });
   }
 
   async #writeTo(run: DeviceRun): Promise<void> {
@@ -87,12 +109,13 @@ export class TestRun {
     const [run] = this.#state.runs;
     const [outcome] = result.outcomes;
     if (run !== undefined && outcome !== undefined) {
-      this.#findings.push({ steps: [], transcript: run.undoTranscript });
       if (result.kind === "partial") {
         const saved = this.#maySave ? `. Then run: tenure device save ${run.name}` : "";
         this.#note({ step: "restore", verdict: "failed", detail: `${outcome.message ?? outcome.kind}${saved}` });
       } else if (outcome.kind !== "not-applied") await this.#probe(run, "read-restored");
       if (result.kind !== "partial") await this.#saveAgain(run);
+      const parts = this.#findings.flatMap(({ walk }) => walk?.part ?? []);
+      if (parts.length > 0) await this.#probe(run, "walk-report", { parts });
     }
     return { ...result, findings: this.#findings };
   }
@@ -128,11 +151,15 @@ export class TestRun {
     this.#findings.push({ steps: [step] });
   }
 
-  async #probe(run: DeviceRun, probe: TestProbe): Promise<boolean> {
+  async #probe(
+    run: DeviceRun,
+    probe: TestProbe,
+    walk: Pick<ProbeRequest, "position" | "parts"> = {},
+  ): Promise<boolean> {
     const state = this.#state;
     const batch = { transaction: state.input.transaction, token: this.#token, devices: [run.device] };
     const found = await activitiesFor(state, `test ${probe}`, [run])
-      .testDevice({ ...batch, probe, waitMs: this.#waitMs(), port: state.input.testPort })
+      .testDevice({ ...batch, ...walk, probe, waitMs: this.#waitMs(), port: state.input.testPort })
       .catch((error: unknown): TestFindings => {
         const detail = `the worker was lost: ${failureText(error).message}`;
         return { steps: [{ step: STEP_OF[probe], verdict: "failed", detail }] };

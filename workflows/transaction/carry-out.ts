@@ -117,23 +117,17 @@ function attemptBatch(state: TransactionState, batch: readonly DeviceRun[]): Pro
     devices: batch.map(({ device }) => device),
     names: batch.map(({ name }) => name),
     decision: state.decided,
-    ...(state.input.test !== undefined && { isTest: true }),
   };
   return inWindow(state, batch, () =>
     activitiesFor(state, verbOf(state, batch[0]), batch).resolveDevices(request),
-  ).then(
-    (results) => {
-      for (const [at, run] of batch.entries()) run.undoTranscript ??= results[at]?.transcript;
-      return results;
-    },
-    (error: unknown) =>
-      batch.map(
-        (): Resolution => ({
-          kind: "unresolved",
-          message: `the worker was lost: ${failureText(error).message}`,
-          timerLeftMs: undefined,
-        }),
-      ),
+  ).catch((error: unknown) =>
+    batch.map(
+      (): Resolution => ({
+        kind: "unresolved",
+        message: `the worker was lost: ${failureText(error).message}`,
+        timerLeftMs: undefined,
+      }),
+    ),
   );
 }
 

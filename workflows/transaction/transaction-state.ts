@@ -28,8 +28,6 @@ export interface DeviceRun extends Participant {
   /** Epoch milliseconds. When it is no longer retried for being busy in the current phase. */
   busyUntil?: number | undefined;
   isWritten?: true;
-  /** In a device test, the digest of the shell sessions of the first attempt at the undo. */
-  undoTranscript?: string | undefined;
   /** From the latest round of health checks that it passed. */
   holdSeconds?: number | undefined;
   evidenceSeconds?: number | undefined;

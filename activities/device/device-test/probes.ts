@@ -22,13 +22,14 @@ import { verifyBeside, verifyDevice } from "../write/verify.ts";
 import { type WriteSession, lockTargets, tryLocks, withReadSession, withWriteSession } from "../write/write-session.ts";
 import type { ProbeRequest } from "../../../contract/activities/transaction.ts";
 import { ticketResults } from "../../../plan/device-test/port-tickets.ts";
+import { reportWalk, walkOn } from "./walk.ts";
 import { tryInsert } from "./try-insert.ts";
 
 /** Records a verdict. */
 type Note = (step: TestStepName, verdict: TestStep["verdict"], detail: string, overrides?: ProfileOverrides) => void;
 type Probe = (attempt: DeviceAttempt, note: Note, waitMs: number) => Promise<void>;
 
-const PROBES: Readonly<Record<TestProbe, Probe>> = {
+const PROBES: Readonly<Record<Exclude<TestProbe, "walk" | "walk-report">, Probe>> = {
   locks: probeLocks,
   validation: probeCandidate,
   commit: (attempt, note) => commit(attempt, note, undefined),
@@ -44,19 +45,23 @@ const PROBES: Readonly<Record<TestProbe, Probe>> = {
 export async function runProbe(
   services: WriteServices,
   request: AttemptRequest,
-  { probe, waitMs, port }: ProbeRequest,
+  asked: ProbeRequest,
 ): Promise<TestFindings> {
+  const { probe, waitMs, port, position = { file: 0, line: 0 } } = asked;
   const steps: TestStep[] = [];
   const note: Note = (step, verdict, detail, overrides) => {
     steps.push({ step, verdict, detail, ...(overrides && { overrides }) });
   };
   let tested: TestFindings["tested"];
   let tickets: TestFindings["tickets"];
+  let walk: TestFindings["walk"];
   let refusal: Pick<TestFindings, "fenced"> = {};
   const result = await runStep(services, request, async (attempt) => {
     tested = { name: attempt.base.profile.name, provider: attempt.device.provider };
     try {
-      await PROBES[probe](attempt, note, waitMs);
+      if (probe === "walk") await walkOn(attempt, position, (found) => (walk = found));
+      else if (probe === "walk-report") walk = await reportWalk(attempt, asked, (...result) => note("walk", ...result));
+      else await PROBES[probe](attempt, note, waitMs);
     } catch (error) {
       if (error instanceof FencedError) refusal = { fenced: true };
       throw error;
@@ -69,6 +74,7 @@ export async function runProbe(
     steps,
     tested,
     tickets,
+    walk,
     ...refusal,
     ...(result.kind === "stale" || result.kind === "expired" ? { ended: result.kind } : {}),
   };

@@ -72,7 +72,7 @@ async function* configEvents(
   const { documents } = options;
   const { profile } = await documents.knowledgeOf(device);
   const request = { ...options, device, profile, maxMessageBytes: MAX_MESSAGE_BYTES };
-  const { connection, gates } = await openDevice(request, { signal, deadline: Infinity });
+  const { connection, gates, trace } = await openDevice(request, { signal, deadline: Infinity });
   try {
     if (!canWatchConfig(connection))
       throw new ProviderError({
@@ -82,6 +82,7 @@ async function* configEvents(
     yield* connection.watchConfig(await documents.schemaOf(device));
     gates.succeeded();
   } catch (error) {
+    trace?.failed(error);
     throw gates.failed(error);
   } finally {
     await connection.close();

@@ -36,7 +36,6 @@ import type { SectionBase } from "../../../server/inventory/transactions/section
 import { freshAnswer } from "./fresh-answer.ts";
 import { liveTree, storedContent } from "./live-tree.ts";
 import { type Identify, withIdentities } from "../../../codec/cli/line-identity.ts";
-import type { ShellRecorder } from "../device-test/shell-recorder.ts";
 import type { StoredRead } from "../last-reads.ts";
 import type { ReadPurpose } from "../read-reports.ts";
 
@@ -45,8 +44,6 @@ export interface WriteServices {
   readonly owner: ServerClient;
   readonly secrets: SecretBox;
   readonly documents: DeviceDocuments;
-  /** Set in a device test. */
-  readonly recorder?: ShellRecorder;
 }
 
 export interface AttemptRequest extends Omit<Claim, "claim"> {
@@ -224,7 +221,6 @@ export class DeviceAttempt {
   snapshot(given: ConfigRead): Snapshot {
     const read = this.#identify ? { ...given, tree: withIdentities(given.tree, this.#identify) } : given;
     const tree = liveTree(this.services.documents, this.device, this.base, read.tree);
-    this.services.recorder?.admit(this.base, tree);
     return {
       read,
       unmanaged: read.unmanaged?.map(({ path }) => path) ?? [],

@@ -3,6 +3,7 @@ import type { Resolution, StepResult } from "../../../contract/activities/transa
 import { cutText } from "../../../contract/temporal/cut-outcomes.ts";
 import { ProviderErrorCode, isProviderError } from "../../../providers/error.ts";
 import { MESSAGE_CHARACTERS, refusedDeletes } from "../../../server/inventory/devices/behaviour/learned-behaviour.ts";
+import { undoWalk } from "../device-test/walk.ts";
 import { confirmDevice } from "./confirm-device.ts";
 import { type AttemptRequest, DeviceAttempt, FencedError, type WriteServices, errorText } from "./device-attempt.ts";
 import { finish } from "./outcome.ts";
@@ -61,7 +62,8 @@ export async function resolveDevice(services: WriteServices, request: AttemptReq
     const attempt = await DeviceAttempt.claim(services, request);
     const { decision, progress } = attempt.job;
     if (decision === undefined) throw new Error(`transaction ${request.transaction} is undecided`);
-    const resolve = progress.lost ? readAfterLoss : { confirm: confirmDevice, abort: undoDevice }[decision];
+    const abort = progress.walkStart === undefined ? undoDevice : undoWalk;
+    const resolve = progress.lost ? readAfterLoss : { confirm: confirmDevice, abort }[decision];
     try {
       if (progress.outcome === undefined) await resolve(attempt);
       return resolutionOf(attempt, "unresolved");

@@ -75,7 +75,6 @@ function withLogin<T>(
       profile: base.profile,
       purpose: loginPurpose(attempt),
       deadline: request.deadline,
-      onExchange: services.recorder?.listen(base),
     },
     (connection) => {
       if (!canReadConfig(connection)) throw capabilityMissing(connection, "readConfig");

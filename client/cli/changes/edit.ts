@@ -5,7 +5,16 @@ import { usageError } from "../../cli-error.ts";
 import { type TextFile, readTextFile } from "../../text-file.ts";
 import { type ChangeFlags, changeFlags, changeOptions, followChange } from "./change.ts";
 import type { ExitCode } from "../exit-code.ts";
-import { type CliRun, type CommandCall, addCommand, argument, option, optionGroup, repeated } from "../command.ts";
+import {
+  type CliRun,
+  type CommandCall,
+  addCommand,
+  firstArgument,
+  argument,
+  option,
+  optionGroup,
+  repeated,
+} from "../command.ts";
 import { joinPath } from "../path-arguments.ts";
 import { INPUT_LIMITS } from "../../../model/input-limits.ts";
 
@@ -27,6 +36,7 @@ interface LoadFlags extends ChangeFlags {
 export function addEdit(program: Command, cli: CliRun): void {
   addCommand<SetFlags>(program, cli, {
     usage: "set <device> <path> [value]",
+    traces: firstArgument,
     join: (args, { secretRef }) => joinPath(args, 1, secretRef === undefined ? 1 : 0),
     summary: "Plan setting a leaf, entry or subtree. DEVICE is a name, a list such as r1,r2, or a selector.",
     examples: [
@@ -58,6 +68,7 @@ export function addEdit(program: Command, cli: CliRun): void {
 
   addCommand<ChangeFlags & { readonly also?: readonly string[] }>(program, cli, {
     usage: "delete <device> <path>",
+    traces: firstArgument,
     join: (args) => joinPath(args),
     summary: "Plan deleting a node and everything below it. DEVICE is a name, a list such as r1,r2, or a selector.",
     examples: [
@@ -71,6 +82,7 @@ export function addEdit(program: Command, cli: CliRun): void {
 
   addCommand<LoadFlags>(program, cli, {
     usage: "load <device> <file> [more...]",
+    traces: (args) => args.filter((_, at) => at % 2 === 0),
     summary:
       "Plan merging an XML, JSON, YAML or CLI text file into the configuration. DEVICE is a name, a list such as r1,r2, or a selector. " +
       "More pairs of DEVICE and FILE give other devices their own files, in the same plan.",

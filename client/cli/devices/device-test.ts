@@ -1,5 +1,4 @@
 /** `tenure device test`. */
-import { writeFile } from "node:fs/promises";
 import { type Command, InvalidArgumentError } from "commander";
 import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import { isSelector, namesIn } from "../../../model/device-selector.ts";
@@ -10,13 +9,14 @@ import { followPlan } from "../plans/follow-plan.ts";
 import { presentPlan } from "../plans/new-plan.ts";
 import { type WindowFlags, windowFlags } from "../plans/plan-options.ts";
 import { type Session, reportError } from "../session.ts";
-import { type CliRun, type CommandCall, addCommand, argument, option } from "../command.ts";
+import { type CliRun, type CommandCall, addCommand, allArguments, argument, option } from "../command.ts";
 import { waitForPlan } from "../wait.ts";
 import { groupText, readCoverageText, selectTests } from "./test-selection.ts";
+import { readWalkFolder, writeReport } from "./walk-files.ts";
 
 interface TestFlags
   extends WindowFlags,
-    Partial<Record<"path" | "value" | "port" | "skip" | "comment" | "plan" | "record", string>> {
+    Partial<Record<"path" | "value" | "port" | "skip" | "comment" | "plan" | "walk" | "report", string>> {
   readonly timer?: number;
   readonly apply?: true;
 }
@@ -24,14 +24,15 @@ interface TestFlags
 export function addDeviceTest(device: Command, cli: CliRun): void {
   addCommand<TestFlags>(device, cli, {
     usage: "test <devices...>",
+    traces: allArguments,
     summary:
       "Plan a test of commit, rollback, confirm and save on a lab device. It changes one leaf or a spare port, and restores it. With a selector, it tests one device of each model and release that no test covers yet.",
     examples: [
       "tenure device test r1 --apply",
       "tenure device test role=access --at 'sat 22:00'",
       "tenure device test r1 --path '/interfaces/interface[name=eth1]/description' --timer 20",
-      "tenure device test sw1 --port Gi1/0/8 --apply --record sw1-recording.json",
-      "tenure device test r1 --plan p-abcdefgh --record r1-recording.json",
+      "tenure device test sw1 --port Gi1/0/8 --apply --trace sw1-trace.json",
+      "tenure device test lab1 --walk configs/ --apply --report lab1-report.json",
     ],
     options: [
       option("--path <path>", "the leaf to change (default: a contact, location or interface description)"),
@@ -41,6 +42,10 @@ export function addDeviceTest(device: Command, cli: CliRun): void {
         "value",
       ]),
       option("--skip <tickets>", "with --port: tickets to leave out, separated by commas"),
+      option(
+        "--walk <dir>",
+        "first type and remove each line of these configurations, and test every prediction; needs --provider-option lab=true",
+      ),
       option("--timer <seconds>", `the rollback timer (default: ${TIMER_SECONDS.usual})`).argParser(timerSeconds),
       option("--comment <text>", "reason for the test, shown in the plan"),
       ...windowFlags(),
@@ -50,13 +55,17 @@ export function addDeviceTest(device: Command, cli: CliRun): void {
         "value",
         "port",
         "skip",
+        "walk",
         "timer",
         "comment",
         "at",
         "until",
         "apply",
       ]),
-      option("--record <file>", "with --apply or --plan: write a redacted recording or shell transcript"),
+      option(
+        "--report <file>",
+        "with --apply or --plan: write the report of the walk, and beside it the proposed profile",
+      ),
     ],
     run: testDevices,
   });
@@ -71,7 +80,8 @@ function timerSeconds(text: string): number {
 async function testDevices({ session, args, options }: CommandCall<TestFlags>): Promise<ExitCode> {
   const name = argument(args, 0);
   if (args.length === 1 && !isSelector(name)) return testDevice(session, name, options);
-  if ((options.plan ?? options.record) !== undefined) throw usageError("--plan and --record need one device");
+  if ((options.plan ?? options.walk ?? options.report) !== undefined)
+    throw usageError("--plan, --walk and --report need one device");
   const { tested, groups } = await selectTests(session, args.flatMap(namesIn));
   for (const group of groups) session.remark(groupText(group));
   if (tested.length === 0) session.remark(groups.length === 0 ? "These devices are read-only." : "No test is needed.");
@@ -95,18 +105,20 @@ async function testDevices({ session, args, options }: CommandCall<TestFlags>): 
 }
 
 async function testDevice(session: Session, name: string, options: TestFlags): Promise<ExitCode> {
-  const { apply, record } = options;
+  const { apply, walk, report } = options;
   if (options.plan !== undefined) {
     await requireTestOf(session, options.plan, name);
-    return recorded(session, { plan: options.plan, file: record }, await followPlan(session, options.plan));
+    return reported(session, { plan: options.plan, file: report }, await followPlan(session, options.plan));
   }
-  if (record !== undefined && apply !== true)
-    throw usageError(`--record needs --apply, or after the test: tenure device test ${name} --plan PLAN --record FILE`);
+  if (report !== undefined && (apply !== true || walk === undefined))
+    throw usageError(
+      `--report needs --walk and --apply, or after the walk: tenure device test ${name} --plan PLAN --report FILE`,
+    );
   const coverage = session.form === "text" ? await readCoverageText(session, name) : undefined;
   const plan = await planTest(session, name, options);
   if (coverage !== undefined) session.remark(coverage);
   const code = await presentPlan(session, plan, options);
-  return recorded(session, { plan: plan.plan, file: record }, code);
+  return reported(session, { plan: plan.plan, file: report }, code);
 }
 
 async function planTest(
@@ -115,7 +127,8 @@ async function planTest(
   options: TestFlags,
 ): Promise<PlanDetail & { readonly submission: string }> {
   const { path, value, port, skip, timer, comment, at, until } = options;
-  const body = { path, value, port, skip: skip?.split(","), timerSeconds: timer, comment, at, until };
+  const walk = options.walk === undefined ? undefined : await readWalkFolder(options.walk);
+  const body = { path, value, port, walk, skip: skip?.split(","), timerSeconds: timer, comment, at, until };
   const { submission } = await session.api.call("POST /v1/devices/:device/test", { params: { device: name }, body });
   return { submission, ...(await waitForPlan(session, submission)) };
 }
@@ -128,19 +141,11 @@ async function requireTestOf(session: Session, plan: string, name: string): Prom
     throw usageError(`plan ${plan} is not a test of ${name}. Run: tenure plan list --device ${name}`);
 }
 
-async function recorded(
+async function reported(
   session: Session,
   { plan, file }: { readonly plan: string; readonly file: string | undefined },
   code: ExitCode,
 ): Promise<ExitCode> {
-  if (file === undefined) return code;
-  const recording = await session.api.call("GET /v1/plans/:plan/recording", { params: { plan } });
-  await writeFile(file, `${JSON.stringify(recording, undefined, 2)}\n`, { mode: 0o600 }).catch((error: unknown) => {
-    const cause = error instanceof Error ? error.message : String(error);
-    throw new CliError({ code: "unwritable", message: `cannot write the recording to ${file}: ${cause}` });
-  });
-  session.remark(
-    `Wrote ${file}. Known secrets are removed, but addresses and descriptions are not; read it before you share it.`,
-  );
+  if (file !== undefined) await writeReport(session, plan, file);
   return code;
 }

@@ -45,6 +45,7 @@ export function deviceText(detail: DeviceDetail, links: readonly LinkView[] = []
     ["credentials", detail.credentials],
     ["options", assignments(detail.providerOptions)],
     ["time-outs", assignments(detail.timeouts)],
+    ["tracing", detail.tracing === true ? "on" : undefined],
     ["modules", detail.discovery?.modules.toString()],
     ["module set", detail.moduleSet ?? "none yet"],
     ...writeFacts(detail),

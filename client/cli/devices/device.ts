@@ -7,7 +7,7 @@ import { addDeviceRecovery } from "./recovery.ts";
 import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
 import { table } from "../output/table.ts";
-import { type CliRun, addCommand, argument, noWait } from "../command.ts";
+import { type CliRun, addCommand, firstArgument, argument, noWait } from "../command.ts";
 import { waitForRun } from "../wait.ts";
 import { deviceStatusText, timeText } from "../output/value-text.ts";
 import { type MetadataOptions, metadataOf, metadataOptions, metadataRemovalOptions } from "./metadata.ts";
@@ -16,6 +16,7 @@ import { isSelector } from "../../../model/device-selector.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { addDeviceRestore } from "./restore.ts";
 import { addDeviceTest } from "./device-test.ts";
+import { addDeviceTrace } from "./trace.ts";
 import { addDeviceDecommission } from "./decommission.ts";
 
 interface ContactOptions extends SettingOptions, MetadataOptions {
@@ -27,6 +28,7 @@ export function addDevice(program: Command, cli: CliRun): void {
 
   addCommand<SettingOptions>(device, cli, {
     usage: "probe [name]",
+    traces: ([name], { address = "" }) => [name ?? address],
     summary: "Report how a device would be read, written and saved. Read-only; the device is not added.",
     examples: [
       "tenure device probe --address 192.0.2.1 --credentials env:R1 --accept-new-host-key",
@@ -45,6 +47,7 @@ export function addDevice(program: Command, cli: CliRun): void {
 
   addCommand<ContactOptions & { readonly address: string; readonly credentials: string }>(device, cli, {
     usage: "add <name>",
+    traces: firstArgument,
     summary: "Contact a device, check its host key, fetch its YANG modules and record it. Nothing is written to it.",
     examples: [
       "tenure device add r1 --address 192.0.2.1:830 --credentials env:R1 --host-key SHA256:..",
@@ -62,6 +65,7 @@ export function addDevice(program: Command, cli: CliRun): void {
 
   addCommand<ContactOptions>(device, cli, {
     usage: "set <name>",
+    traces: firstArgument,
     summary:
       "Change settings and contact the device with them; without options, fetch its modules again. Labels and variables need no contact, and take a selector.",
     examples: [
@@ -176,6 +180,7 @@ export function addDevice(program: Command, cli: CliRun): void {
 
   addDeviceRecovery(device, cli);
   addDeviceTest(device, cli);
+  addDeviceTrace(device, cli);
   addDeviceRestore(device, cli);
   addDeviceDecommission(device, cli);
 

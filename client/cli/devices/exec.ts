@@ -5,7 +5,7 @@ import { grouped } from "../../../model/grouped.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
 import type { TextLine } from "../../../plan/review/review-text.ts";
 import { omittedText, withoutTabs } from "../../../plan/text/answer-text.ts";
-import { type CliRun, addCommand, argument } from "../command.ts";
+import { type CliRun, addCommand, argument, firstArgument } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
 import { waitForRun } from "../wait.ts";
@@ -15,6 +15,7 @@ type SharedAnswer = AnswerView & { readonly devices: readonly string[] };
 export function addExec(program: Command, cli: CliRun): void {
   addCommand(program, cli, {
     usage: "exec <devices> <command>",
+    traces: firstArgument,
     join: ([devices = "", ...words]) => [devices, words.join(" ")],
     summary:
       "Run a read-only command or a ping on CLI devices, and print equal answers once. Secrets are hidden. " +

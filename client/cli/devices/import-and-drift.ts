@@ -14,7 +14,7 @@ import { guessedSecretsLines, importReportLines, unrestorableLines } from "./imp
 import { fetchDetails, scopeDetails, unmanagedSuffix, withScope } from "./scope-details.ts";
 import type { Session } from "../session.ts";
 import { table } from "../output/table.ts";
-import { type CliRun, addCommand, choice, deviceSelection, noWait, option } from "../command.ts";
+import { type CliRun, addCommand, allArguments, choice, deviceSelection, noWait, option } from "../command.ts";
 import { waitForRun } from "../wait.ts";
 import { nestedDiff } from "../../../plan/review/nested-diff.ts";
 import { findingNote } from "../../../plan/review/notes.ts";
@@ -35,6 +35,7 @@ interface ImportOptions extends SelectionOptions {
 export function addObserve(program: Command, cli: CliRun): void {
   addCommand<ImportOptions>(program, cli, {
     usage: "import [names...]",
+    traces: allArguments,
     summary:
       "Store the running configuration of new devices as desired state, and list any unmanaged nodes. Of an imported device, take new modules and newly readable nodes, and list its drift. Exit code 3 when one has drift.",
     examples: ["tenure import r1 r2", "tenure import site=ams", "tenure import --all", "tenure import r1 --preview"],
@@ -82,6 +83,7 @@ export function addObserve(program: Command, cli: CliRun): void {
 
   addCommand<SelectionOptions & { readonly as?: "tree" | "cli" }>(program, cli, {
     usage: "drift [names...]",
+    traces: allArguments,
     summary: "Read devices and compare them with desired state. Exit code 3 when one differs.",
     examples: ["tenure drift r1", "tenure drift role=leaf,site=ams", "tenure drift --all --json"],
     options: [

@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import type { ResolveDeviceRequest } from "../../../contract/api/devices/requests.ts";
 import type { ResolveReply } from "../../../contract/api/devices/views.ts";
 import { ExitCode } from "../exit-code.ts";
-import { type CliRun, addCommand, argument, option } from "../command.ts";
+import { type CliRun, addCommand, firstArgument, argument, option } from "../command.ts";
 
 export function addDeviceRecovery(device: Command, cli: CliRun): void {
   addCommand<ResolveDeviceRequest>(device, cli, {
@@ -24,6 +24,7 @@ export function addDeviceRecovery(device: Command, cli: CliRun): void {
 
   addCommand(device, cli, {
     usage: "save <name>",
+    traces: firstArgument,
     summary:
       "Save the running configuration of a device, so that it survives a reboot. Drift that nobody approved is refused.",
     examples: ["tenure device save r1"],

@@ -19,6 +19,7 @@ export interface SettingOptions {
   readonly profile?: string;
   readonly timeout?: readonly string[];
   readonly save?: boolean;
+  readonly tracing?: boolean;
   readonly site?: string | false;
   readonly yang?: string;
   readonly preferYang?: true;
@@ -60,6 +61,8 @@ export function settingOptions(login: "required" | "optional"): readonly Option[
       repeated("--timeout <[kind=]seconds>", "reply time-out; kind is request, read or commit (default: all three)"),
       option("--save", "save the configuration after each change (default for a new device)"),
       option("--no-save", "do not save: the device saves by itself, or may lose changes at a reboot"),
+      option("--tracing", "trace every session, for tenure device trace"),
+      option("--no-tracing", "stop tracing (default for a new device)"),
       option("--site <name>", "connect only from the device workers of this site"),
       option("--no-site", "connect from the workers without a site (default for a new device)"),
     ]),
@@ -123,6 +126,7 @@ export async function settingsOf(options: SettingOptions): Promise<SetDeviceRequ
     profile: options.profile,
     timeouts: options.timeout && Object.fromEntries(options.timeout.flatMap(timeoutEntries)),
     save: options.save,
+    tracing: options.tracing,
     site: options.site === false ? null : options.site,
     hostKey: options.acceptNewHostKey === true ? { kind: "accept-new" } : pinnedKey(options.hostKey),
     ssh: ifAny({

@@ -11,6 +11,7 @@ import {
   type CliRun,
   type CommandCall,
   addCommand,
+  firstArgument,
   argument,
   choice,
   deviceSelection,
@@ -46,6 +47,7 @@ export function addState(program: Command, cli: CliRun): void {
 
   addCommand<StateFlags>(program, cli, {
     usage: "state <device> [path]",
+    traces: firstArgument,
     join: (args) => args,
     summary:
       "Read operational data as a health check sees it. A list without keys means all its entries. " +

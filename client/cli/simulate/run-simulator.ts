@@ -20,6 +20,8 @@ export interface ListeningDevice {
   readonly shell?: string;
   /** The address in a shell's configuration at which its sessions end, as if behind NAT. */
   readonly managementAddress?: string;
+  /** Of the player of a trace: the options of `tenure device add` that reach it. */
+  readonly options?: string;
 }
 
 /** Calls `onReady` once all devices listen, and returns after SIGINT or SIGTERM. */

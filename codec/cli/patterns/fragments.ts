@@ -28,7 +28,7 @@ export function withFragments(lines: readonly Line[], fragments: Fragments): rea
 }
 
 function continued(line: Line, below: readonly PatternLine[]): PatternLine {
-  const continues = ({ text }: Line): boolean => text.startsWith("%") || line.text.startsWith("@");
+  const continues = ({ text }: Line): boolean => text.startsWith("%") || /^@(?!amend )/u.test(line.text);
   const text = [line, ...below.filter(continues)].map((each) => each.text).join(" ");
   return { text, number: line.number, children: below.filter((each) => !continues(each)) };
 }

@@ -12,6 +12,9 @@ export interface Refusal {
   readonly missing: readonly string[];
 }
 
+/** The reason for a command that has the keywords of a pattern, and other values. */
+export const MISFIT = "its values do not fit the command";
+
 /** Ends a prediction from any depth of spellings and effects. */
 export class Refused extends Error {
   readonly refusal: Refusal;

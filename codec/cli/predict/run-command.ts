@@ -9,7 +9,7 @@ import { decidingRule, lineScope, solutions, variablesOf } from "./conditions.ts
 import { type Run, noteStated } from "./effects.ts";
 import { type Meaning, type Reading, formsOf, readingsOf } from "./forms.ts";
 import { chainOfSteps, chainOfText, hasAllKeys, patternOf, runRemoval, runSetting, stepsOf } from "./line-commands.ts";
-import { Refused } from "./refusal.ts";
+import { MISFIT, Refused } from "./refusal.ts";
 import { type Scope, startOf } from "./select.ts";
 import { extended } from "./state.ts";
 import type { Chain } from "./store.ts";
@@ -86,8 +86,7 @@ export function checkSyntax(run: Run, mode: Chain, text: string, readings: reado
   const isOwn = ({ meaning }: { readonly meaning: Meaning }): boolean =>
     meaning.kind === "set" && meaning.pattern === pattern;
   const form = readings.some(isOwn) ? undefined : formsOf(patternOf(run, mode)).find(isOwn);
-  if (form !== undefined)
-    throw new Refused("syntax", "its values do not fit the command", `write ${termText(form.grammar)}`);
+  if (form !== undefined) throw new Refused("syntax", MISFIT, `write ${termText(form.grammar)}`);
 }
 
 /** If no pattern has the line, the negation of a spelling that fits as well may find it. */

@@ -82,6 +82,7 @@ const settings = z.strictObject({
     .nullish()
     .describe("The site of its workers. Null removes it."),
   save: z.boolean().optional(),
+  tracing: z.boolean().optional().describe("Trace every session of the device."),
   modules: z
     .array(z.strictObject({ name: text, text: z.string() }))
     .min(1)
@@ -208,6 +209,8 @@ export const stateRequest = z
   );
 export type StateRequest = Output<typeof stateRequest>;
 
+export const traceRequest = z.strictObject({ devices: deviceSelection });
+
 export const snapshotRequest = z.strictObject({ devices: deviceSelection });
 
 export const execRequest = z.strictObject({
@@ -233,6 +236,12 @@ export const deviceTestRequest = z.strictObject({
   value: z.string().default("tenure-test"),
   port: text.optional().describe("A spare port for the tickets of the profile, instead of path and value."),
   skip: z.array(text).optional().describe("Tickets to leave out."),
+  walk: z
+    .array(z.strictObject({ name: text.max(200), text: z.string() }))
+    .min(1)
+    .max(200)
+    .optional()
+    .describe("Configurations that a lab device is first walked through."),
   timerSeconds: z.int().min(TIMER_SECONDS.least).max(TIMER_SECONDS.most).default(TIMER_SECONDS.usual),
   title: permissionsShape.title,
   comment: permissionsShape.comment,

@@ -80,10 +80,22 @@ export const deviceRoutes = {
     query: requests.selectorQuery,
     reply: z.array(views.testGroup),
   },
-  "GET /v1/plans/:plan/recording": {
+  "GET /v1/plans/:plan/walk-report": {
     role: "viewer",
-    summary: "Get the redacted recording of a device test",
-    reply: views.deviceRecording,
+    summary: "Get the report of a device test's walk, without secrets",
+    reply: views.deviceWalkReport,
+  },
+  "POST /v1/traces": {
+    role: "operator",
+    summary: "Start to trace the sessions of devices",
+    body: requests.traceRequest,
+    reply: z.object({ trace: z.string() }),
+  },
+  "DELETE /v1/traces/:trace": { role: "operator", summary: "End a trace, and get it", reply: views.deviceTrace },
+  "GET /v1/devices/:device/trace": {
+    role: "operator",
+    summary: "Get the latest traced sessions of a device",
+    reply: views.deviceTrace,
   },
   "POST /v1/probes": {
     role: "admin",

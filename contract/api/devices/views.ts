@@ -1,11 +1,13 @@
 import { z } from "zod";
+import { walkReport } from "../../../plan/device-test/walk/walk-record.ts";
+import { trace } from "../../../model/trace.ts";
 import { UNMANAGED_REASONS } from "../../../model/unmanaged.ts";
 import { SAVE_METHODS, writeRules } from "../../../plan/device/profile/write-rules.ts";
 import { COMMIT_CLASSES } from "../../../plan/device/write-sequence.ts";
 import type { ScopeReport } from "../../../plan/device/scope/scope-report.ts";
 import { conditionLine, startedRun, strings } from "../common.ts";
 import { nearFreezes } from "../freezes/views.ts";
-import { outcomeKind, testReport } from "../plans/views.ts";
+import { outcomeKind } from "../plans/views.ts";
 import { type Output, schemaOf } from "../schema.ts";
 import { platformShape, runningState } from "../running/views.ts";
 
@@ -72,6 +74,7 @@ const optionsShape = {
   site: optionalText,
   /** Whether to save after a confirm. Absent: `startup` of the profile decides. */
   save: z.boolean().optional(),
+  tracing: z.boolean().optional().describe("Every session of the device is traced."),
 };
 
 export const deviceReference = z
@@ -95,6 +98,8 @@ export const deviceReference = z
     announcement: optionalText,
     /** Digest of what is known of it: its profile in full, and what it taught. Absent before the first contact. */
     knowledge: optionalText,
+    /** A running command has asked for a trace. */
+    isTraced: z.boolean().optional(),
   })
   .meta({ id: "DeviceReference", description: "The connection settings of a device." });
 
@@ -301,22 +306,9 @@ export const saveReply = z
   .meta({ id: "SavedDevice" });
 export type SaveReply = Output<typeof saveReply>;
 
-const shellExchange = z.object({ command: z.string().optional(), output: z.string(), prompt: z.string().optional() });
+export const deviceWalkReport = walkReport
+  .extend({ steps: z.array(z.object({ step: z.string(), verdict: z.string() })).describe("Of the whole test.") })
+  .meta({ id: "WalkReport" });
+export type DeviceWalkReport = Output<typeof deviceWalkReport>;
 
-export const deviceRecording = z
-  .object({
-    format: z.literal("tenure-recording/1"),
-    test: testReport,
-    simulator: z.record(z.string(), z.unknown()).describe("Fields of a simulator configuration."),
-    modules: z.array(z.object({ name: z.string(), text: z.string() })),
-    configXml: z.string(),
-    shell: z
-      .object({
-        profile: z.string(),
-        sessions: z.array(z.object({ step: z.string(), exchanges: z.array(shellExchange) })),
-      })
-      .optional()
-      .describe("The redacted sessions of a CLI device."),
-  })
-  .meta({ id: "DeviceRecording" });
-export type DeviceRecording = Output<typeof deviceRecording>;
+export const deviceTrace = trace.meta({ id: "Trace" });

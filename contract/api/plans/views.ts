@@ -97,7 +97,7 @@ export const testReport = schemaOf<TestReport>()(
     overrides,
     tickets: z.array(z.object({ name: z.string(), verdict: testVerdict, detail: z.string() })).optional(),
     notTried: z.array(z.string()).optional(),
-    transcripts: z.array(z.string()).optional(),
+    walkReport: z.string().optional(),
     profile: z.object({ name: z.string(), yaml: z.string() }).optional(),
   }),
 ).meta({ id: "DeviceTestReport" });

@@ -57,6 +57,7 @@ const facts: z.ZodType<ReportedFacts> = z.strictObject({
   secretsUnconfirmed: flag,
   commands: commandRecord.exactOptional(),
   undos: z.array(commandRecord.extend({ before: z.string(), effects: z.string() })).exactOptional(),
+  walkStart: text,
   undoRefusals: strings.exactOptional(),
   commitId: z.string().exactOptional(),
   pendingBlocksLock: flag,

@@ -1,5 +1,6 @@
 /** The routes for workers. Both ends are the same build, so a reply that is a stored record has only a type. */
 import { z } from "zod";
+import { tracedSession } from "../../../model/trace.ts";
 import type { DeviceReference } from "../../device-reference.ts";
 import type { Claim, JobAnswer } from "../../transaction-record.ts";
 import { strings } from "../common.ts";
@@ -66,6 +67,7 @@ export const workerRoutes = {
     status: 204,
   },
   "POST /internal/v1/reads": { role, summary: "Report a read for running history", body: readReport, status: 204 },
+  "POST /internal/v1/traces": { role, summary: "Report a traced session", body: tracedSession, status: 204 },
   "POST /internal/v1/concurrent-changes": {
     role,
     summary: "List what other plans may have written to a device since a revision",

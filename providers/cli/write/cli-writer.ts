@@ -24,6 +24,7 @@ import { CommandSender } from "./command-sender.ts";
 import { eosSession } from "./eos-session.ts";
 import { iosArchive } from "./ios-archive.ts";
 import { type Mechanism, refusal, terminal } from "./mechanism.ts";
+import { typeCommand } from "./type-command.ts";
 
 const MECHANISMS = { terminal, "eos-session": eosSession, "ios-archive": iosArchive };
 
@@ -47,6 +48,7 @@ export function cliWriter(shell: Shell, profile: DeviceProfile, mechanism: Mecha
       return mechanism.requireIdle();
     },
     commit: (change, timer) => commit(session, change, timer),
+    typeCommand: (typed) => typeCommand(shell, mechanism, typed),
     sequence: isAtomic ? undefined : "ordered",
     ...(confirmedCommit && { confirmedCommit }),
     isTimerUnknown: mechanism.warning !== undefined,
@@ -102,7 +104,7 @@ async function commit(session: Session, change: Change, timer?: RollbackTimer): 
   const sender = new CommandSender({ shell, mechanism, change, commands, leaseMs, deadline });
   let phase: Phase = "begin";
   try {
-    const mode = await mechanism.begin(change, timer);
+    const mode = await mechanism.begin(timer);
     phase = "lines";
     await sender.sendAll(mode);
     if (mechanism.isAtomic) await sender.reserve(commands.length);

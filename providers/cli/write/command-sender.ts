@@ -1,5 +1,4 @@
 /** Sends a list of commands up to the first that fails, and keeps the journal ahead of the device. */
-import { setTimeout } from "node:timers/promises";
 import { tookEffect } from "../../../plan/apply/cli/command-effects.ts";
 import { readPoints } from "../../../plan/apply/cli/read-points.ts";
 import type { Command } from "../../../plan/cli/commands.ts";
@@ -9,13 +8,11 @@ import type { Change, CommandProgress } from "../../write.ts";
 import { readInMode } from "../read-running.ts";
 import type { Shell } from "../shell.ts";
 import { type Mechanism, refusal } from "./mechanism.ts";
-import { type Answer, sendCommand } from "./send-command.ts";
+import { type Answer, sendPatiently } from "./send-command.ts";
 import { withIdentities } from "../../../codec/cli/line-identity.ts";
 
 /** After a crash, this many commands at most may or may not have been sent. */
 const BATCH = 50;
-/** Before each repeat of a command that the device was too busy for. */
-const BUSY_PAUSES_MS = [50, 250, 1200];
 
 export interface Sending {
   readonly shell: Shell;
@@ -66,16 +63,8 @@ export class CommandSender {
     this.#reserved = { sent, until: performance.now() + leaseMs };
   }
 
-  async #send(command: Command, modes: string[]): Promise<Answer> {
-    const { shell } = this.#sending;
-    let answer = await sendCommand(shell, command, modes);
-    for (const pauseMs of BUSY_PAUSES_MS) {
-      if (answer.isBusy !== true) break;
-      await setTimeout(pauseMs);
-      await this.reserve(this.progress.accepted);
-      answer = await sendCommand(shell, command, modes);
-    }
-    return answer;
+  #send(command: Command, modes: string[]): Promise<Answer> {
+    return sendPatiently(this.#sending.shell, command, modes, () => this.reserve(this.progress.accepted));
   }
 
   /** Throws unless the next command may follow. */

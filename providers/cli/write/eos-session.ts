@@ -23,7 +23,7 @@ export function eosSession(shell: Shell): Mechanism {
       for (const [name, state] of await sessionStates(shell))
         if (state === TIMED) throw timerRuns(shell, `session ${name}`);
     },
-    begin(_change, timer) {
+    begin(timer) {
       session = nameOf(timer?.id);
       return enter(shell, filled(commands.enter, { session }));
     },

@@ -31,8 +31,8 @@ export async function iosArchive(shell: Shell): Promise<Mechanism> {
       const pending = await pendingTimer(shell);
       if (pending !== undefined) throw timerRuns(shell, pending);
     },
-    async begin(change, timer) {
-      if (timer === undefined) return direct.begin(change, timer);
+    async begin(timer) {
+      if (timer === undefined) return direct.begin(timer);
       const command = filled(commands.timed, { minutes: String(minutesOf(timer.seconds)) });
       const mode = await enter(shell, command, "Backing up current running config");
       const show = filled(commands.exec, { command: commands.timers });

@@ -1,7 +1,7 @@
 /** How a platform starts and ends a change, with or without a rollback timer. */
 import { ProviderError, type ProviderErrorCode } from "../../error.ts";
 import { deviceText } from "../../transport/device-text.ts";
-import type { Change, ConfirmedCommit, RollbackTimer } from "../../write.ts";
+import type { ConfirmedCommit, RollbackTimer } from "../../write.ts";
 import { type Shell, matchesAny, rowsOf } from "../shell.ts";
 import { filled, sessionCommands } from "./session-commands.ts";
 
@@ -11,7 +11,7 @@ export interface Mechanism {
   /** Throws while any rollback timer runs: it would undo a change, and a save would keep an unconfirmed one. */
   readonly requireIdle: () => Promise<void>;
   /** Returns the top configuration mode. */
-  readonly begin: (change: Change, timer: RollbackTimer | undefined) => Promise<string>;
+  readonly begin: (timer: RollbackTimer | undefined) => Promise<string>;
   readonly finish: (timer: RollbackTimer | undefined) => Promise<void>;
   /** Leaves configuration mode after a refusal. */
   readonly abandon: () => Promise<unknown>;

@@ -1,4 +1,5 @@
 /** Sends one configuration command, and judges its output and the mode after it. */
+import { setTimeout } from "node:timers/promises";
 import type { Command } from "../../../plan/cli/commands.ts";
 import { deviceText } from "../../transport/device-text.ts";
 import { type Reply, type Shell, matchesAny, rowsOf } from "../shell.ts";
@@ -12,8 +13,30 @@ export interface Answer extends Reply {
   readonly isBusy?: boolean;
 }
 
+export type SentCommand = Pick<Command, "text" | "shown" | "mode" | "changes">;
+
+/** Before each repeat of a command that the device was too busy for. */
+const BUSY_PAUSES_MS = [50, 250, 1200];
+
+/** `sendCommand`, repeated while the device is busy. */
+export async function sendPatiently(
+  shell: Shell,
+  command: SentCommand,
+  modes: string[],
+  beforeRepeat?: () => Promise<void>,
+): Promise<Answer> {
+  let answer = await sendCommand(shell, command, modes);
+  for (const pauseMs of BUSY_PAUSES_MS) {
+    if (answer.isBusy !== true) break;
+    await setTimeout(pauseMs);
+    await beforeRepeat?.();
+    answer = await sendCommand(shell, command, modes);
+  }
+  return answer;
+}
+
 /** `modes` are the current ones, outermost first. The output is one line, without the command's secret. */
-export async function sendCommand(shell: Shell, command: Command, modes: string[]): Promise<Answer> {
+export async function sendCommand(shell: Shell, command: SentCommand, modes: string[]): Promise<Answer> {
   const { text, shown } = command;
   const secrets = text.split(" ").filter((word) => word.length > 1 && !shown.split(" ").includes(word));
   const reply = text.includes("\n")
@@ -51,7 +74,7 @@ function isHarmless({ rules }: Shell, output: string): boolean {
 /** A line without a pattern may open a mode. Returns the prompt. */
 async function leaveUnplannedMode(
   shell: Shell,
-  command: Command,
+  command: SentCommand,
   prompt: string,
   modes: readonly string[],
 ): Promise<string> {

@@ -3,6 +3,7 @@
  * request that got no clear answer. A session never outlives a time-out: after one nobody knows what the device
  * still does, so the session is closed and the caller opens a new one to read back.
  */
+import type { TraceListener } from "../../../model/trace.ts";
 import type { Duplex } from "node:stream";
 import { attributeValue, type XmlElement, xmlElement } from "../../../codec/xml/xml-element.ts";
 import { type WriteRules, replyTimeouts } from "../../../plan/device/profile/write-rules.ts";
@@ -52,6 +53,7 @@ export interface SessionOptions {
   readonly signal?: AbortSignal;
   /** On the clock of `performance.now()`, in ms. Nothing is sent and nothing awaited after it. */
   readonly deadline?: number;
+  readonly trace?: TraceListener | undefined;
   readonly onRpc?: (event: RpcEvent) => void;
   /** The whole `notification` element (RFC 5277, 4); without a listener they are dropped. */
   readonly onNotification?: (notification: XmlElement) => void;
@@ -181,6 +183,7 @@ export class NetconfSession {
     this.#channel = new XmlChannel({
       stream: transport.stream,
       target: transport.target,
+      trace: options.trace,
       ...(options.limits === undefined ? {} : { limits: options.limits }),
       onMessage: (root) => {
         this.#receive(root);

@@ -16,6 +16,7 @@ import { describeXmlError, XmlErrorCode, type XmlResult } from "../../../codec/x
 import { ProviderError, ProviderErrorCode } from "../../error.ts";
 import { netconfBaseNamespace } from "../../../codec/netconf/namespaces.ts";
 import { type ChunkedOptions, encodeMessage, FrameDecoder, type FrameResult } from "../../../codec/netconf/framing.ts";
+import type { TraceListener } from "../../../model/trace.ts";
 import { setImmediate } from "node:timers/promises";
 
 export interface XmlChannelLimits {
@@ -33,6 +34,7 @@ export interface XmlChannelOptions {
   /** Named in every error. */
   readonly target: string;
   readonly limits?: XmlChannelLimits;
+  readonly trace?: TraceListener | undefined;
   /** One whole message. It may call `useChunked`, which then holds for the very next octet. */
   readonly onMessage: (root: XmlElement) => void;
   /** Asked before a message is parsed. True: it has been dealt with. */
@@ -54,6 +56,7 @@ export interface XmlChannelOptions {
 /** A message that is ready to go, already framed. */
 export interface PreparedMessage {
   readonly bytes: Uint8Array;
+  readonly text: string;
 }
 
 const LARGE_REPLY_BYTES = 64 * 1024;
@@ -107,12 +110,13 @@ export class XmlChannel {
     if (encoded.kind === "refused") {
       throw this.#error(ProviderErrorCode.InvalidArgument, encoded.reason);
     }
-    return { bytes: encoded.bytes };
+    return { bytes: encoded.bytes, text: text.value };
   }
 
   /** Hands the whole message to the transport in one write. */
   send(message: PreparedMessage): void {
     this.#options.stream.write(message.bytes);
+    this.#options.trace?.({ kind: "sent", text: message.text });
   }
 
   #receive(bytes: Uint8Array): void {
@@ -126,6 +130,7 @@ export class XmlChannel {
         this.#end(this.#frameError(frame));
         return;
       }
+      this.#options.trace?.({ kind: "received", text: Buffer.from(frame.bytes).toString() });
       if (this.#options.takeUnparsed?.(frame.bytes) === true) continue;
       if (frame.bytes.length < LARGE_REPLY_BYTES || this.#options.expectedReader?.(frame.bytes) === undefined)
         this.#deliver(frame.bytes);

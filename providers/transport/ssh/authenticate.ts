@@ -42,11 +42,13 @@ interface AuthSteps {
   readonly awaitTurn: () => Promise<void>;
   /** With an error, that is the result of the login. */
   readonly hangUp: (error?: ProviderError) => void;
+  /** For a trace. */
+  readonly note: (text: string) => void;
 }
 
 /** Awaits its turn, asks for the accepted methods ("none"), then follows the plan. */
 export function authHandler({ target, credentials: { username } }: Hop, steps: AuthSteps): AuthHandler {
-  const { plan, dialogue, awaitTurn, hangUp } = steps;
+  const { plan, dialogue, awaitTurn, hangUp, note } = steps;
   const interactive = interactiveMethod(username, steps);
   let remaining: AnyAuthMethod[] | undefined;
   return (accepted, isPartial, send) => {
@@ -60,17 +62,19 @@ export function authHandler({ target, credentials: { username } }: Hop, steps: A
     if (isPartial) dialogue.notePartialSuccess();
     if (isPartial && accepted.includes("keyboard-interactive")) return interactive;
     const next = remaining.shift();
+    note(`the server accepts [${accepted.join()}], and Tenure tries [${next?.type ?? ""}]`);
     if (next?.type === "password") dialogue.notePasswordSent();
     if (next === undefined) hangUp(isPartial ? furtherMethodNeeded(target, accepted) : dialogue.refusal());
     return next;
   };
 }
 
-function interactiveMethod(username: string, { dialogue, hangUp }: AuthSteps): AnyAuthMethod {
+function interactiveMethod(username: string, { dialogue, hangUp, note }: AuthSteps): AnyAuthMethod {
   return {
     type: "keyboard-interactive",
     username,
     prompt: (_name, instructions, _language, prompts, finish) => {
+      note(["the server asks", instructions, ...prompts.map(({ prompt }) => prompt)].filter(Boolean).join("\n"));
       const answers = dialogue.answer(instructions, prompts);
       if (answers instanceof ProviderError) hangUp(answers);
       else finish(answers);

@@ -1,4 +1,5 @@
 /** Key exchange, host key check and login for one hop. */
+import type { TraceListener } from "../../../model/trace.ts";
 import { Socket, isIP } from "node:net";
 import type { Duplex } from "node:stream";
 // Its names exist only on the default export when Node itself loads this CommonJS package.
@@ -22,6 +23,7 @@ export interface HandshakeOptions {
   readonly signal?: AbortSignal;
   /** It holds for the jump hosts too. */
   readonly authentication?: Authentication;
+  readonly trace?: TraceListener | undefined;
 }
 
 export interface Login {
@@ -103,6 +105,11 @@ async function handshake(
   };
   const abort = (): void => hangUp(cancelled(target));
   const dialogue = new LoginDialogue(hop, options.authentication);
+  const note = (text: string): void => options.trace?.({ kind: "note", text: `SSH ${target}: ${text}` });
+  note(`connecting as ${credentials.username}`);
+  client.on("handshake", ({ kex, serverHostKey, cs }) => note(`agreed on ${kex}, ${serverHostKey}, ${cs.cipher}`));
+  client.on("banner", (banner) => note(`banner\n${banner}`));
+  client.on("ready", () => note("logged in"));
   client.on("change password", (prompt) => hangUp(dialogue.expired(prompt)));
   // Stays for the life of the connection: an error event without a listener ends the process.
   client.on("error", (error) => {
@@ -134,7 +141,7 @@ async function handshake(
       firstError ??= hostKeyRefusal(hop, hostKey.sha256);
       return firstError === undefined;
     },
-    authHandler: authHandler(hop, { plan, dialogue, awaitTurn, hangUp }),
+    authHandler: authHandler(hop, { plan, dialogue, awaitTurn, hangUp, note }),
   });
   options.signal?.addEventListener("abort", abort, { once: true });
   const error = await Promise.race([ready, ended]);

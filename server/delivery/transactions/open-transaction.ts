@@ -116,13 +116,15 @@ async function openTransaction(
 ): Promise<void> {
   const { devices: targets, keys: _keys, ...header } = input;
   const opened: OpenedDevice[] = [];
+  const walk = input.test === "walk" ? await approvedWalk(context, input.plan) : undefined;
   for (const target of await sectionsInUse(context, targets)) {
     const { device, section, operations } = target;
     const stored = await storedSection(context.store, section);
     const { write, checks, state, takesDown, deletedPrefixes } = stored;
     const savesOnly = input.direction === "change" && write?.saving === "saved" && isAlreadyOnDevice(stored);
     const reference = await context.referenceOf(await context.device(device));
-    const commitClass = write?.commitClass ?? "two-phase";
+    // No command of a walk has a rollback timer.
+    const commitClass = walk === undefined ? (write?.commitClass ?? "two-phase") : "direct";
     const baseline = checks && (await earlierOutcomes(context.store, input.plan)).get(device)?.baseline;
     const progress: DeviceProgress = {
       device,
@@ -131,6 +133,7 @@ async function openTransaction(
       reference,
       commitClass,
       ...(savesOnly && { savesOnly }),
+      ...(walk !== undefined && { walk }),
       ...(checks && { health: longestTiming(checks) }),
       ...(baseline !== undefined && { baseline }),
       state: "intended",
@@ -160,6 +163,11 @@ async function openTransaction(
     openedAfter: context.store.journal.last.n,
     ...(decided && { decision: decided.value }),
   });
+}
+
+async function approvedWalk({ store }: ServerContext, plan: string): Promise<string | undefined> {
+  const view = await store.plan(plan);
+  return view && (await planContents(store, view.plan)).options.test?.walk?.document;
 }
 
 async function planTerms({ store }: ServerContext, { plan, timing }: ApplyTransactionInput): Promise<PlanTerms> {

@@ -62,6 +62,7 @@ function recordedFields({
     timeouts: device.timeouts,
     site: device.site,
     save: device.save,
+    tracing: device.tracing,
     commitClass: device.commitClass,
     moduleSet: device.moduleSet,
     announcement: device.announcement,

@@ -30,6 +30,7 @@ export async function deviceDetail(context: ServerContext, idOrName: string): Pr
     timeouts: device.timeouts,
     site: device.site,
     save: device.save,
+    tracing: device.tracing,
     commitClass: device.commitClass,
     coveredBy: coverage.kind === "covered" ? coverage.by : undefined,
     needsTest: (await lacksTest(context, device)) || undefined,

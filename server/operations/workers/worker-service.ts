@@ -52,6 +52,10 @@ export function workerService(context: ServerContext, fail?: (error: unknown) =>
       recordRead(context, report);
       return Promise.resolve();
     },
+    recordTrace: (session) => {
+      context.traces.add(session);
+      return Promise.resolve();
+    },
     concurrentChanges: ({ device, revision }) => concurrentChanges(context, device, revision).catch(fail),
     putCiphertext: (name, ciphertext) => sealedDocuments.put({ ...name, ...SEALED }, ciphertext).catch(fail),
     getCiphertext: (name) => sealedDocuments.get({ ...name, ...SEALED }).catch(fail),

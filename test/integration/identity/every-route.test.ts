@@ -26,7 +26,7 @@ const ALLOWED: readonly [RegExp, readonly string[]][] = [
   [/\/secret-export$/, ["admin", "local"]],
   [/\/accept-guessed-secrets$/, READERS],
   [/ \/v1\/check$/, ["operator", "admin", "local"]],
-  [/ \/v1\/pulls/, ["operator", "admin"]],
+  [/ \/v1\/(pulls|devices\/:device\/trace$)/, ["operator", "admin"]],
   [/^GET | \/v1\/(tokens|session\/codes|discoveries)/, READERS],
   [/./, ["operator", "admin"]],
 ];

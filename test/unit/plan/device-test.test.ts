@@ -1,17 +1,14 @@
-/** The pure parts of `tenure device test`: the leaf, the refusals, the report and the redaction. */
+/** The pure parts of `tenure device test`: the leaf, the refusals and the report. */
 import { expect, it } from "vitest";
 import { parse } from "yaml";
 import { formatInstancePath } from "../../../model/path.ts";
 import { parseInstancePath } from "../../../model/paths/parse-path.ts";
-import { walkTree } from "../../../model/tree.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
-import { withoutSecrets } from "../../../plan/device-test/redact.ts";
 import { TEST_STEPS, type TestStep, testReport } from "../../../plan/device-test/report.ts";
 import { testRefusal } from "../../../plan/device-test/terms.ts";
 import { chooseTestLeaf, leafRefusal } from "../../../plan/device-test/test-leaf.ts";
 import { jsonTree } from "../../support/json-tree.ts";
 import { valueOf } from "../../support/results.ts";
-import { cliModel } from "../../support/cli/dialects.ts";
 
 const text = `module box {
   yang-version 1.1; namespace "urn:tenure:test:box"; prefix b;
@@ -63,7 +60,9 @@ it("accepts one ordinary operation only", () => {
 });
 
 it("passes only a complete test, and keeps a failure of an earlier round", () => {
-  const all = TEST_STEPS.map((step): TestStep => ({ step, verdict: "passed", detail: "" }));
+  const all = TEST_STEPS.filter((step) => step !== "walk").map(
+    (step): TestStep => ({ step, verdict: "passed", detail: "" }),
+  );
   expect(testReport("r1", [{ steps: all }])).toEqual({
     passed: true,
     steps: all,
@@ -84,34 +83,4 @@ it("passes only a complete test, and keeps a failure of an earlier round", () =>
     extends: "acme",
     locks: [],
   });
-});
-
-it("keeps secrets, hashes, logins and accounts out of a recording", () => {
-  const system = {
-    contact: "noc",
-    banner: "$6$salted$hash",
-    backup: "scp://anna:pw@192.0.2.1/",
-    password: "pw",
-    key: "pw",
-    user: [{ name: "anna" }],
-  };
-  const kept = [...walkTree(withoutSecrets(jsonTree(schema, { "box:system": system })))];
-  expect(kept.map(({ path }) => formatInstancePath(path))).toEqual(["/box:system", "/box:system/contact"]);
-});
-
-it("keeps only the CLI lines that can hold no secret or account", async () => {
-  const { read, print } = await cliModel("cisco-ios-cli");
-  const tree = read(`hostname edge
-enable secret 9 $9$hidden
-username hidden privilege 15
-snmp-server community hidden RO
-snmp-server host 192.0.2.1 version 2c hidden
-snmp-server user hidden OPS v3
-example unlock hidden
-banner motd ^Chidden^C
-interface Vlan10
- description users
- standby 1 authentication hidden
- ip ospf message-digest-key 1 md5 hidden`);
-  expect(print(withoutSecrets(tree))).toBe("hostname edge\ninterface Vlan10\n description users\n!\n");
 });

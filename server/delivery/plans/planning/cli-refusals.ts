@@ -1,7 +1,7 @@
 /** The permissions that a plan needs before it writes to a CLI device. */
 import { RefusedError } from "../../../base/refused-error.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
-import type { TestReport } from "../../../../plan/device-test/report.ts";
+import { type TestReport, hasOnlyWalked } from "../../../../plan/device-test/report.ts";
 import { storedSection } from "../../../base/stored/plan-document.ts";
 import { recordTest } from "../../../inventory/devices/test-coverage.ts";
 import { type Reason, deviceReason } from "../../../../plan/review/reason.ts";
@@ -18,9 +18,10 @@ import { type CliWrite, missingTests } from "./missing-tests.ts";
 const PROVIDER = "cli";
 
 /** Only a CLI device needs a test, but the result of any device is kept. */
-export async function recordTestResult(store: GraphStore, section: string, { passed }: TestReport): Promise<void> {
+export async function recordTestResult(store: GraphStore, section: string, report: TestReport): Promise<void> {
+  if (hasOnlyWalked(report)) return;
   const { device, write } = await storedSection(store, section);
-  if (write !== undefined) await recordTest(store, device, write.commitClass, passed);
+  if (write !== undefined) await recordTest(store, device, write.commitClass, report.passed);
 }
 
 /** Reads the device's present profile, options and test result, not those that the plan was made with. */

@@ -24,7 +24,8 @@ interface SharedInputs extends Pick<ContactRequest, "profiles" | "downloadIndex"
   readonly sites: Set<string | undefined>;
 }
 
-export interface ContactContext extends Pick<RequestContext, "store" | "profiles" | "temporal" | "allowedCredentials"> {
+export interface ContactContext
+  extends Pick<RequestContext, "store" | "profiles" | "temporal" | "traces" | "allowedCredentials"> {
   readonly shared?: SharedInputs;
 }
 
@@ -136,6 +137,8 @@ async function contactRequest(
     providerOptions: mergedOptions(base.providerOptions, settings),
     timeouts: settings.timeouts === undefined ? base.timeouts : { ...base.timeouts, ...settings.timeouts },
     save: settings.save ?? base.save,
+    tracing: settings.tracing ?? base.tracing,
+    ...context.traces.flagFor(base.name),
     site: settings.site === null ? undefined : (settings.site ?? base.site),
     moduleSet: base.moduleSet,
     announcement: undefined,

@@ -57,6 +57,7 @@ function comparable(device: DeviceReference): Readonly<Record<string, unknown>> 
     profile,
     site,
     save,
+    tracing: device.tracing,
     tls,
     timeouts,
     providerOptions,

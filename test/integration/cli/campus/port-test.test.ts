@@ -3,7 +3,6 @@ import { expect, test } from "vitest";
 import { networkOf } from "../../../../plan/cli/roles/network.ts";
 import { ticketsOf, ticketsText } from "../../../../plan/device-test/port-tickets.ts";
 import { changeProblem, findPort, portProblem } from "../../../../plan/device-test/spare-port.ts";
-import { redactedSession } from "../../../../plan/device-test/transcript.ts";
 import { startingConfig } from "../../../../simulator/shell/starting-config.ts";
 import { EOS, IOS, runTicket } from "../../../support/cli/campus.ts";
 import { cliModel } from "../../../support/cli/dialects.ts";
@@ -44,35 +43,15 @@ test("a test stays within a shut-down port that has no part in management", () =
   expect(changeProblem(ports.get("Ethernet2"), [])).toContain("would enable it");
 });
 
-test("a transcript keeps only known rows of a read, and no secret of a message", () => {
-  const read = "odd hidden\ninterface E1\n shutdown\n odd2 hidden\ninterface E2\n shutdown\nend\n";
-  const message = "to ftp://u:a/hidden@h/f\nno odd hidden\n%LOG: username a password hidden\n[OK]\n";
-  const exchanges = [
-    { output: read, isRead: true },
-    { output: message, isRead: false },
-  ];
-  const redacted = redactedSession(exchanges, new Set(["interface E1", "shutdown", "end"]));
-  expect(redacted.map(({ output }) => output)).toEqual([
-    "interface E1\n shutdown\n ! (redacted)\nend\n",
-    "to ftp://(redacted)\n(redacted)\n%LOG: username a password (redacted)\n[OK]\n",
-  ]);
-});
-
-test("a shell reports neither a secret nor its echo", async () => {
-  const seen = [];
-  const shell = scriptedShell(ios.profile, (line) => `${line}\nhid\n${line}sw#`, {
-    onExchange: (each) => seen.push(each),
-  });
-  await shell.runAndLearn("hidden", { secrets: ["hidden"] });
-  expect(seen).toEqual([{ command: "(redacted)", output: "", prompt: "[redacted]sw#", isRead: false }]);
-});
-
-test("the text of a failed exchange is not recorded as the reply to a later command", async () => {
-  const exchanges = [];
-  const onExchange = (exchange) => exchanges.push(exchange);
-  const timeouts = { requestMs: 1 };
-  const shell = scriptedShell(ios.profile, (line) => `${line}\nweak: hunter2\n`, { onExchange, timeouts });
-  await expect(shell.run("key hunter2", { secrets: ["hunter2"] })).rejects.toThrow("sw");
+test("the text of a failed exchange is not traced as the reply to a later command", async () => {
+  const events = [];
+  const options = { trace: (event) => events.push(event), timeouts: { requestMs: 1 } };
+  const shell = scriptedShell(ios.profile, (line) => `${line}\nweak: hunter2\n`, options);
+  const secrets = ["hunter2"];
+  await expect(shell.run("key hunter2", { secrets })).rejects.toThrow("sw");
   await expect(shell.run("end")).rejects.toThrow("sw");
-  expect(redactedSession(exchanges, new Set())).toEqual([{ command: "(redacted)", output: "" }]);
+  expect(events).toEqual([
+    { kind: "sent", text: "key hunter2", secrets },
+    { kind: "received", text: "weak: hunter2\n", secrets },
+  ]);
 });

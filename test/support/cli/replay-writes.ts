@@ -1,4 +1,4 @@
-/** Replays the `shell` of a recording of `tenure device test` against the CLI provider and the profile's predictions. */
+/** Replays the trace of a `tenure device test --port` against the CLI provider and the profile's predictions. */
 import { deepStrictEqual, notStrictEqual, strictEqual } from "node:assert/strict";
 import { dialectOf } from "../../../codec/cli/dialect.ts";
 import { predict } from "../../../codec/cli/predict/predict.ts";
@@ -11,7 +11,7 @@ import { digestOfParts } from "../../../providers/read.ts";
 import { cliModel } from "./dialects.ts";
 import { settingsOf } from "./frr-goals.ts";
 import { scriptedShell } from "./scripted-shell.ts";
-import { REDACTED } from "../../../model/redacted.ts";
+import { exchangesOf } from "../../../simulator/trace/playback.ts";
 
 const SESSION_NAME = /tenure-[\da-f]{12}/gu;
 const ENTER = /^configure (?:terminal|session \S+$)/u;
@@ -20,10 +20,15 @@ const CONFIRM = /^configure (?:confirm|session \S+ commit)$/u;
 const CANCEL = /^configure (?:revert now|session \S+ abort)$/u;
 
 /** Throws where Tenure would send another command, misread a reply or predict other lines. Returns what it replayed. */
-export async function replayRecording({ profile, sessions }) {
-  const replay = new Replay(await cliModel(profile));
-  for (const { exchanges } of sessions) await replay.session(exchanges);
+export async function replayWrites({ sessions }) {
+  const replay = new Replay(await cliModel(sessions.at(-1).profile));
+  for (const session of sessions) await replay.session(exchangesOf(session).map(shellExchange));
   return replay.events;
+}
+
+function shellExchange({ request, replies: [reply = ""] }) {
+  const end = reply.lastIndexOf("\n") + 1;
+  return { command: request, output: reply.slice(0, end), prompt: reply.slice(end) || undefined };
 }
 
 class Replay {
@@ -47,9 +52,8 @@ class Replay {
     this.#exchanges = exchanges;
     this.#at = 0;
     this.#shell = scriptedShell(profile, (line) => this.#answer(line));
-    // Earlier releases sent the setup first.
     if (exchanges[0]?.command === "enable") this.#shell.prompt = "sw>";
-    await prepare(this.#shell, { profile, credentials: { enable: REDACTED } });
+    await prepare(this.#shell, { profile, credentials: { enable: exchanges[1]?.command } });
     this.#mechanism = await mechanismOf(this.#shell, profile.shell);
     while (this.#at < exchanges.length) await this.#step(exchanges[this.#at]);
   }
@@ -81,7 +85,7 @@ class Replay {
     const isTimed = `${enter} ${this.#exchanges[end]?.command}`.includes(" timer ");
     this.#timerId = enter.match(SESSION_NAME)?.[0];
     const timer = isTimed ? { seconds: 60, id: this.#timerId, onStart: (id) => (this.#timerId = id) } : undefined;
-    const modes = [await this.#mechanism.begin({}, timer)];
+    const modes = [await this.#mechanism.begin(timer)];
     const sent = [];
     while (this.#at < end) {
       const text = this.#exchanges[this.#at].command;
@@ -95,7 +99,7 @@ class Replay {
     this.events.push(isTimed ? "timed write" : "write");
   }
 
-  /** Only those of the port: a recording does not show whether its VLANs exist. */
+  /** Only those of the port: a trace has other VLANs in the reply to another command. */
   #linesAfter(commands) {
     const { schema, read, print } = this.#model;
     const tree = read(this.#config, true);
