@@ -51,6 +51,7 @@ import { INPUT_LIMITS } from "../model/input-limits.ts";
 import { RequestOutcomes } from "../server/operations/system/request-outcomes.ts";
 import type { MaintenanceOptions } from "../server/operations/history/maintenance.ts";
 import { addTimeZone } from "./http/time-zone.ts";
+import { RepeatedRequests } from "../server/operations/system/repeated-requests.ts";
 
 export interface ApiOptions extends SourceOptions, SystemOptions, WorkerOptions, ComplianceOptions, MaintenanceOptions {
   readonly context: RequestContext;
@@ -126,6 +127,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   addVersionHeader(app, version);
   addTimeZone(app, context.timeZone);
   requireDeclarations(app);
+  app.decorate("repeatedRequests", new RepeatedRequests(context));
   if (variable("TENURE_CHECK_REPLIES") === "1") checkReplies(app);
   gateOnClaim(app, store.claim);
   gateOnRelease(app, context);

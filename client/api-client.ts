@@ -1,6 +1,7 @@
 /** The client of the HTTP API. */
 import {
   ACTOR_HEADER,
+  IDEMPOTENCY_HEADER,
   AGENT_HEADER,
   EPOCH_HEADER,
   NO_EPOCH,
@@ -54,6 +55,7 @@ export function httpTransport({ actor, agent, seen = {}, ...server }: ApiClientO
       ...(access.token === "" ? {} : { authorization: `Bearer ${access.token}` }),
       [ACTOR_HEADER]: encodeURIComponent(actor),
       ...(agent === undefined ? {} : { [AGENT_HEADER]: agent }),
+      ...(method === "POST" && { [IDEMPOTENCY_HEADER]: crypto.randomUUID() }),
       ...(body === undefined ? {} : { "content-type": "application/json" }),
     };
     let response: HttpResponse;

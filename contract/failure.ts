@@ -11,6 +11,8 @@ export const FailureType = {
   /** A device without one complete import has no goal. */
   notImported: "NotImported",
   stale: "Stale",
+  /** The request repeats a change that waits for its devices. */
+  pending: "Pending",
   unreachable: "Unreachable",
   authenticationFailed: "AuthenticationFailed",
   hostKey: "HostKey",

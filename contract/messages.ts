@@ -24,9 +24,7 @@ export interface ApproveArgs extends DecisionSource {
   /** Maintenance window, in epoch milliseconds. */
   readonly at?: number | undefined;
   readonly until?: number | undefined;
-  /** The approval lasts while the change is the same. */
-  readonly carry?: true | undefined;
-  /** It is the approval of a change: it lasts where that is possible, and expires by default. */
+  /** Absent only in a message of 0.30 that is still on its way, and that is for one exact plan. */
   readonly change?: true | undefined;
   /** It repeats the approver's approval of the plan before, whose window counts instead. */
   readonly isCarried?: true | undefined;
@@ -44,6 +42,8 @@ export interface DecisionArgs extends DecisionSource {
   readonly comment: string | undefined;
   /** Of a withdrawal: the id of the plan that was made in its place. */
   readonly replacedBy?: string | undefined;
+  /** Of a withdrawal: a person gives the change up, so the plan ends as cancelled. */
+  readonly isCancel?: true | undefined;
 }
 
 export interface ApplyArgs extends DecisionArgs {

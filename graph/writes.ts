@@ -26,6 +26,7 @@ import { GroupCommit, type Prepare } from "./journal/group-commit.ts";
 import type { DecisionValue } from "../contract/transaction-record.ts";
 import { changesText, metadataChanges } from "../model/metadata-changes.ts";
 import type { Columns } from "./baseline/columns.ts";
+import { type ChangeEntry, changeEntryId } from "./journal/change-record.ts";
 
 /** What changed since a body was computed. Empty: the basis still holds. */
 export type CheckBasis = (state: DesiredState, basis: RevisionBasis) => readonly string[];
@@ -83,7 +84,11 @@ export interface StoreWrites {
       readonly isDeferred?: boolean;
     },
   ): Promise<Written>;
+  /** A further approval of a partial plan, which keeps its state. Errors: `unknown-plan`, `wrong-state`. */
+  renewApproval(approval: Omit<ApprovalEntry, "state" | "isRenewal">): Promise<Written>;
   recordRefusal(refusal: RefusalEntry): Promise<Written>;
+  /** The first end of a change is final, and a fact that is stored so is a repeat. */
+  recordChange(entry: ChangeEntry): Promise<Written>;
   /** Compare-and-set: the first value stands for ever and is what everyone is told. A confirm after its deadline is an abort. */
   decide(request: {
     readonly transaction: string;
@@ -397,8 +402,21 @@ export function createWrites(options: WritesOptions): Writes {
         return { kind: "approval", body: { ...approval, state: isDeferred && next === "applying" ? "held" : next } };
       }),
 
+    renewApproval: (approval) =>
+      once({ kind: "approval", key: approval.key }, async () => {
+        const { plan } = approval;
+        const { state } = await planOrRefuse(plan);
+        if (state !== "partial") throw new StoreError("wrong-state", `plan ${plan} is ${state}`, { plan, state });
+        return { kind: "approval", body: { ...approval, isRenewal: true } };
+      }),
+
     recordRefusal: (refusal) =>
       once({ kind: "refusal", key: refusal.key }, () => Promise.resolve({ kind: "refusal", body: refusal })),
+
+    recordChange: (entry) =>
+      grouped(`change ${changeEntryId(entry)}`, async () =>
+        (await reads.planIndex()).events.has(entry) ? undefined : { kind: "change", body: entry },
+      ),
 
     async decide({ transaction, value, deadline }) {
       let decided = value;

@@ -167,7 +167,10 @@ export const AREAS: readonly Area[] = [
   {
     name: "links",
     sources: ["analysis/links/**", ...nouns("links"), "{activities/device,server/delivery/plans/planning}/link-*"],
-    tests: [...tests("pipeline", "broken-references links links-slips"), ...tests("peers", "link-facts")],
+    tests: [
+      ...tests("pipeline", "broken-references pending-references links links-slips"),
+      ...tests("peers", "link-facts"),
+    ],
     story: tests("pipeline", "links"),
   },
   {

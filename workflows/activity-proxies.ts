@@ -26,6 +26,7 @@ const TERMINAL: string[] = [
   FailureType.refused,
   FailureType.notImported,
   FailureType.stale,
+  FailureType.pending,
   FailureType.authenticationFailed,
   FailureType.hostKey,
   FailureType.unsupportedField,

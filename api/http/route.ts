@@ -7,12 +7,17 @@ import { asLinkRequest } from "../../server/base/identity/browser-limits.ts";
 import { readInput } from "../../server/base/read-input.ts";
 import { badRequest } from "../../server/base/request-error.ts";
 import { actorOf } from "../identity/caller.ts";
+import { hash } from "node:crypto";
+import { AGENT_HEADER, IDEMPOTENCY_HEADER } from "../../contract/api/protocol.ts";
+import { type StartedSubmission, startedSubmission } from "../../contract/api/common.ts";
+import type { RepeatedRequests } from "../../server/operations/system/repeated-requests.ts";
 
 declare module "fastify" {
   interface FastifyContextConfig {
     readonly declaration?: RouteDeclaration;
   }
   interface FastifyInstance {
+    readonly repeatedRequests: RepeatedRequests;
     readonly declaredRoutes: readonly (RouteDeclaration & { readonly method: string; readonly url: string })[];
   }
 }
@@ -71,10 +76,21 @@ export function route<E extends Endpoint>(
         reply: reply.code(status),
       };
       if (type !== undefined) reply.type(`${type}; charset=utf-8`);
-      const run = (): ReturnType<Handler<E>> => handle(call as Call<E>);
+      const answer = (): unknown => handle(call as Call<E>);
+      const start = async (): Promise<StartedSubmission> => (await answer()) as StartedSubmission;
+      const run = (): unknown =>
+        declaration.reply === startedSubmission
+          ? app.repeatedRequests.once(identityOf(request), IDEMPOTENCY_HEADER in request.headers, start)
+          : answer();
       return request.caller?.credential.kind === "local-link" ? asLinkRequest(run) : run();
     },
   });
+}
+
+function identityOf(request: FastifyRequest): string {
+  const { headers, url, body } = request;
+  const sender = [actorOf(request), headers[AGENT_HEADER], headers[IDEMPOTENCY_HEADER]];
+  return hash("sha256", JSON.stringify([sender, url, body]));
 }
 
 function pathParameters(request: FastifyRequest): Readonly<Record<string, string>> {

@@ -3,7 +3,7 @@ import type { GraphStore } from "../../graph/store.ts";
 
 const MAY_USE_RESERVE: readonly RegExp[] = [
   // Stopping and finishing work. Recovery may need a device's new address or credentials.
-  /^POST \/v1\/plans\/:plan\/(?:cancel|reject|withdraw)$/u,
+  /^POST \/v1\/plans\/:plan\/(?:cancel|reject)$/u,
   /^POST \/v1\/(?:devices|services)\/:\w+\/(?:pause|resume|resolve|save|settings)$/u,
   /^DELETE \/v1\/drift-watches\//u,
   // Administration. NetBox does not repeat a webhook.

@@ -60,7 +60,6 @@ const ACTIONS: Readonly<Partial<Record<string, string>>> = {
   "POST /v1/plans/:plan/approve": "plan.approve",
   "POST /v1/plans/:plan/approval-signal": "plan.approval-signal",
   "POST /v1/plans/:plan/reject": "plan.reject",
-  "POST /v1/plans/:plan/withdraw": "plan.withdraw",
   "POST /v1/plans/:plan/lift": "plan.lift",
   "POST /v1/plans/:plan/except": "plan.except",
   "POST /v1/plans/:plan/apply": "plan.apply",

@@ -30,7 +30,6 @@ interface RunReply {
 const JOURNALLED: Readonly<Record<string, readonly number[]>> = {
   "plan.approve": [200, 409],
   "plan.reject": [200, 409],
-  "plan.withdraw": [200, 409],
   "plan.apply": [409],
   "plan.cancel": [409],
   "store.accept-loss": [200],

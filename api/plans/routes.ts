@@ -101,9 +101,6 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext, ci:
   route(app, "POST /v1/plans/:plan/except", ({ params, body: { reason }, actor, request }) =>
     grantException(context, params.plan, { actor, caller: callerOf(request), reason }),
   );
-  route(app, "POST /v1/plans/:plan/withdraw", ({ params, body: { comment }, actor }) =>
-    decide(context, params.plan, { name: "withdraw", args: { actor, comment } }),
-  );
   route(app, "POST /v1/plans/:plan/cancel", async ({ params, body: { comment }, actor }) => {
     const args = { actor, comment };
     return (

@@ -4,7 +4,7 @@ import { conflict } from "../../server/base/request-error.ts";
 import { route } from "../http/route.ts";
 
 /** Requests that stop or finish work. */
-const STOPS = /\/(pause|resolve|reject|withdraw|cancel)$/u;
+const STOPS = /\/(pause|resolve|reject|cancel)$/u;
 
 /** Operators and approvers wait for accepted policies. Administrators do not, since they could accept them. */
 export function addPolicyRoutes(app: FastifyInstance, policies: AcceptedPolicies | undefined): void {

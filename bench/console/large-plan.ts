@@ -22,7 +22,7 @@ export async function largePlanFigures({ runs, leafs }: BenchOptions): Promise<r
       small.push(await secondsToOpen(site, browser, plans.small));
       large.push(await secondsToOpen(site, browser, plans.large));
     }
-    await site.api.post(`/plans/${plans.large}/withdraw`, {});
+    await site.api.post(`/plans/${plans.large}/cancel`, {});
     await site.worker().shutDown();
     await site.restart();
     const closed = await secondsToOpen(site, browser, plans.large);

@@ -16,10 +16,10 @@ const WAIT_MS = 35_000;
 const SUBMITTERS = 4;
 const FIFTHS = 5;
 
-type Terms = Pick<ApprovePlanRequest, "at" | "carry">;
+type Terms = Pick<ApprovePlanRequest, "at" | "change">;
 
-const SCHEDULED: Terms = { at: "2092-01-01T00:00Z", carry: true };
-const ON_FROZEN_DEVICES: readonly Terms[] = [{}, { carry: true }, SCHEDULED];
+const SCHEDULED: Terms = { at: "2092-01-01T00:00Z", change: true };
+const ON_FROZEN_DEVICES: readonly Terms[] = [{ change: true }, SCHEDULED];
 /** No calendar covers it, so it can be changed while the others are frozen. */
 const OPEN_DEVICE = deviceName(1);
 

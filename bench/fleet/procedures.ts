@@ -59,7 +59,7 @@ async function singlePlans(lab: FleetLab): Promise<Record<"previews" | "plans", 
   const preview = async (...words: readonly string[]): Promise<void> => {
     let plan = "";
     previews.push(await lab.timedServer("preview", async () => ({ plan } = await create(lab, ...words))));
-    await lab.tenure("plan", "withdraw", plan);
+    await lab.tenure("plan", "cancel", plan);
   };
   const step = async (...words: readonly string[]): Promise<string> => {
     await preview(...words);

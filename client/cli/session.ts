@@ -110,6 +110,6 @@ function diagnosticText(diagnostic: Diagnostic): string {
 
 function exitCodeOf(code: string): ExitCode {
   if (["usage", "bad-request", "query-path", "query-condition"].includes(code)) return ExitCode.usage;
-  if (code === "ci-origin-held" || code === "ci-not-reviewed") return ExitCode.waiting;
+  if (["ci-origin-held", "ci-not-reviewed", "Pending"].includes(code)) return ExitCode.waiting;
   return code === "stale" || code === "Stale" || code === "stale-basis" ? ExitCode.stale : ExitCode.failed;
 }

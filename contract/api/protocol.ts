@@ -8,6 +8,9 @@ export const AGENT_HEADER = "x-tenure-agent";
 export const AGENT_NAME = /^[A-Za-z0-9][\w.-]{0,39}$/u;
 export const AGENT_NAME_FORM = "1 to 40 letters, digits, dots, hyphens or underscores, starting with a letter or digit";
 
+/** Tells two requests for a change with equal content apart. Without it, the second is a repeat of the first. */
+export const IDEMPOTENCY_HEADER = "idempotency-key";
+
 /** The longest that one request waits. To wait longer, repeat the request. */
 export const MAX_WAIT_SECONDS = 25;
 

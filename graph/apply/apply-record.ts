@@ -74,11 +74,15 @@ function changesOf(
       };
       return [{ kind: "create", node: "Plan", rows: [row] }];
     }
+    case "change": {
+      const row = { id: record.n, plan: record.body.plan, form: form({ ...record.body, time: record.time }) };
+      return [{ kind: "create", node: "ChangeEvent", rows: [row] }];
+    }
     case "approval": {
       const { plan, approver, comment, hold, state = hold === "hold" ? "held" : "applying" } = record.body;
       const row = { id: record.n, plan, kind: "approval", form: form({ ...record.body, time: record.time }) };
       const given: Change = { kind: "create", node: "Approval", rows: [row] };
-      if (state === "waiting") return [given];
+      if (state === "waiting" || record.body.isRenewal) return [given];
       const latest = form({ event: "state", plan, state, actor: approver, comment, time: record.time });
       return [given, { kind: "update", node: "Plan", rows: [{ id: plan, state, latest, changed: record.n }] }];
     }

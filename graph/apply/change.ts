@@ -19,6 +19,7 @@ export const NODE_COLUMNS = {
   ServiceVersion: ["id", "service", "form", "valid_from", "valid_to"],
   Definition: ["id", "name", "form", "valid_from", "valid_to"],
   Plan: ["id", "digest", "state", "opened", "form", "latest", "record", "changed"],
+  ChangeEvent: ["id", "plan", "form"],
   Approval: ["id", "plan", "kind", "form"],
   Decision: ["id", "form"],
   Outcome: ["id", "plan", "form"],

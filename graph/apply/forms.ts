@@ -73,10 +73,11 @@ export function idempotencyIdOf(entry: JournalEntry): string | undefined {
     case "outcome":
     case "prune":
       return idempotencyId(entry.kind, entry.body.key);
-    // A plan is known by its id and state, a decision by its transaction, a condition by its content, a snapshot by the
+    // A plan is known by its id and state, a decision by its transaction, a condition or the event of a change by its content, a snapshot by the
     // prune that it belongs to.
     case "snapshot":
     case "plan":
+    case "change":
     case "decision":
     case "condition":
       return undefined;

@@ -75,6 +75,7 @@ export function priorKeysOf(record: JournalRecord, body: StoredBody | undefined)
     case "revision":
       return body === undefined ? NOTHING : keysOfBody(body);
     case "plan":
+    case "change":
     case "approval":
     case "refusal":
     case "decision":

@@ -2,13 +2,14 @@
 import type { AuditEntry, AuditEvent } from "../../contract/api/identity/views.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import type { PlanEntry } from "../journal/plan-record.ts";
-import type { ConditionEntry, JournalEntry } from "../journal/record.ts";
+import type { JournalEntry } from "../journal/record.ts";
 import { sourceOf } from "../../contract/decision-source.ts";
 import type { RunningVersion } from "../../contract/api/running/views.ts";
 import { authorText, changeText } from "../../contract/version-labels.ts";
 import { isWindowLost } from "../../contract/lost-window.ts";
 import type { Reason } from "../../plan/review/reason.ts";
-import { planOfSubject } from "../plans/plan-facts.ts";
+import { factOfCondition } from "../upgrade/changes.ts";
+import type { FactEntry } from "../journal/change-record.ts";
 import { procedureEvent } from "./procedure-events.ts";
 
 export const DRIFT = "device.drift";
@@ -60,8 +61,13 @@ export function journalEvent({ kind, body }: JournalEntry): AuditEvent | undefin
         subject: body.device.name,
         detail: body.changes ?? body.device.state,
       };
-    case "condition":
-      return markEvent(body);
+    case "change":
+      if (body.event === "fact") return factEvent(body);
+      return { action: `change.${body.status}`, result, subject: body.plan, detail: body.reason };
+    case "condition": {
+      const fact = factOfCondition(body);
+      return fact && factEvent(fact);
+    }
     case "prune":
       return { action: "history.pruned", result, actor: body.actor, detail: `before ${body.before}` };
     default:
@@ -75,12 +81,10 @@ const MARK_ACTIONS: Readonly<Record<string, string>> = {
   Missed: "plan.missed",
 };
 
-function markEvent(condition: ConditionEntry): AuditEvent | undefined {
-  const { subject, type, message: detail } = condition;
-  const plan = planOfSubject(subject);
-  if (plan === undefined) return undefined;
+function factEvent(fact: FactEntry): AuditEvent | undefined {
+  const { plan: subject, type, message: detail } = fact;
   const action = MARK_ACTIONS[type];
-  return action === undefined ? procedureEvent(plan, condition) : { action, result: "failed", subject: plan, detail };
+  return action === undefined ? procedureEvent(fact) : { action, result: "failed", subject, detail };
 }
 
 function planEvent(entry: PlanEntry): AuditEvent {

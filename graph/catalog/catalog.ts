@@ -12,11 +12,11 @@ import type { ConditionEntry, Subject } from "../journal/record.ts";
 import { type DeviceCache, createDeviceCache } from "../reads/device-cache.ts";
 import type { Recorded, RowReader } from "../reads/row-reader.ts";
 import { BASELINES, CONDITIONS, CURRENT_REVISION, DEVICES } from "../statements/reads.ts";
-import { getOrCreate } from "../../model/grouped.ts";
 import { advanceDevices } from "./advance-devices.ts";
 import { DeviceIndex } from "./device-index.ts";
 import { PlanIndex } from "../plans/plan-index.ts";
 import { changedPlans, storedPlans } from "../plans/plan-rows.ts";
+import { factOfCondition } from "../upgrade/changes.ts";
 
 export type StoredCondition = ConditionEntry & Recorded;
 
@@ -30,7 +30,6 @@ export class Catalog {
   readonly #reader: RowReader;
   readonly #conditions = new Map<string, StoredCondition>();
   readonly #conditionIdsBySubject = new Map<string, Set<string>>();
-  readonly #trueByType = new Map<string, Map<string, StoredCondition>>();
   readonly #answers = new Map<string, LRUCache<string, Promise<unknown>>>();
   #revision = 0;
   #servicesRevision = 0;
@@ -72,10 +71,6 @@ export class Catalog {
   conditions(subject?: Subject): readonly StoredCondition[] {
     const ids = subject === undefined ? this.#conditions.keys() : this.#conditionIdsBySubject.get(subjectKey(subject));
     return [...(ids ?? [])].sort().flatMap((id) => this.#conditions.get(id) ?? []);
-  }
-
-  trueConditions(type: string): readonly StoredCondition[] {
-    return [...(this.#trueByType.get(type)?.values() ?? [])];
   }
 
   /** Caches a read of one table until that table is written. A key always has the same type of answer. */
@@ -120,9 +115,8 @@ export class Catalog {
       const id = conditionId(condition.subject, condition.type);
       const subject = subjectKey(condition.subject);
       this.#conditions.set(id, condition);
-      const ofType = getOrCreate(this.#trueByType, condition.type, () => new Map<string, StoredCondition>());
-      if (condition.status === "true") ofType.set(id, condition);
-      else ofType.delete(id);
+      const fact = factOfCondition(condition);
+      if (fact !== undefined) this.plans.addEvent({ ...fact, time: condition.time });
       this.#conditionIdsBySubject.set(subject, (this.#conditionIdsBySubject.get(subject) ?? new Set<string>()).add(id));
     }
   }

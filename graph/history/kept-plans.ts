@@ -1,11 +1,12 @@
 /** The plans that a prune keeps. */
 import type { SnapshotPlan } from "./snapshot-documents.ts";
 import { mayChange } from "../journal/plan-transitions.ts";
+import { changeOfPlan } from "../upgrade/changes.ts";
 
 /**
  * Those that may still change, or ended at `since` or later. A procedure also keeps the plans of its steps, which are the
  * only record of what it has changed, and its refresh or revert, which shows that it must not continue.
- * A plan that may still change keeps those that it refreshes, because the first one gives their change its id.
+ * A plan that may still change keeps those that it refreshes, and a kept plan that names its change keeps all plans of that.
  */
 export function keptPlans(all: readonly SnapshotPlan[], since: string): readonly SnapshotPlan[] {
   const byId = new Map(all.map((each) => [each.plan.plan, each]));
@@ -20,5 +21,6 @@ export function keptPlans(all: readonly SnapshotPlan[], since: string): readonly
     const procedure = byId.get((plan.isProcedure ? plan.follows : plan.step?.procedure) ?? "");
     return procedure !== undefined && isKept(procedure);
   }
-  return all.filter(isKept);
+  const changes = new Set(all.filter(isKept).flatMap(({ plan }) => plan.change ?? []));
+  return all.filter((each) => isKept(each) || changes.has(changeOfPlan(each.plan, (id) => byId.get(id)?.plan)));
 }

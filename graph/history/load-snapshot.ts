@@ -223,10 +223,16 @@ function planChanges(document: SnapshotPlans, overflow: Overflow): readonly Chan
     kind,
     form: text(form),
   }));
+  const events = (document.events ?? []).map(({ record, ...form }) => ({
+    id: record,
+    plan: form.plan,
+    form: text(form),
+  }));
   const decisions = document.decisions.map((form) => ({ id: form.transaction, form: text(form) }));
   const outcomes = document.outcomes.map(({ record, ...form }) => ({ id: record, plan: form.plan, form: text(form) }));
   return [
     { kind: "create", node: "Plan", rows: plans },
+    { kind: "create", node: "ChangeEvent", rows: events },
     { kind: "create", node: "Approval", rows: approvals },
     { kind: "create", node: "Decision", rows: decisions },
     { kind: "create", node: "Outcome", rows: outcomes },

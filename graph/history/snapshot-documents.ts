@@ -10,6 +10,7 @@ import type { ConditionEntry } from "../journal/record.ts";
 import type { DeviceRecord } from "../journal/device-record.ts";
 import type { ApprovalView, DecisionView, OutcomeView, PlanView, Recorded, RevisionView } from "../reads.ts";
 import type { Evidence, ServiceLink } from "../../services/desired-state.ts";
+import type { ChangeEvent } from "../plans/change-events.ts";
 
 export interface Since {
   readonly from: number;
@@ -75,6 +76,8 @@ export interface SnapshotPlan extends Omit<PlanView, "record" | "changed"> {
 export interface SnapshotPlans {
   readonly format: "tenure-snapshot-plans/1";
   readonly plans: readonly SnapshotPlan[];
+  /** Absent if there are none. */
+  readonly events?: readonly (ChangeEvent & { readonly record: number })[] | undefined;
   readonly approvals: readonly (ApprovalView & { readonly record: number })[];
   readonly decisions: readonly DecisionView[];
   readonly outcomes: readonly (OutcomeView & { readonly record: number })[];

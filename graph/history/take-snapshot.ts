@@ -31,6 +31,8 @@ import type {
 } from "./snapshot-documents.ts";
 import { type NodeEncoding, revisionsOfNodes, snapshotNodes } from "./snapshot-nodes.ts";
 import { overlapped } from "./overlapped.ts";
+import { changeEntryId } from "../journal/change-record.ts";
+import type { ChangeEvent } from "../plans/change-events.ts";
 
 export interface SnapshotInput {
   readonly image: GraphImage;
@@ -250,7 +252,7 @@ async function plansDocument(reader: RowReader, since: string, named: Set<number
   const plans = keptPlans(all, since);
   for (const { latest } of plans) if (latest.revision !== undefined) named.add(latest.revision);
   const kept = new Set(plans.map(({ plan }) => plan.plan));
-  const ofKept = (node: "Approval" | "Outcome") =>
+  const ofKept = (node: "ChangeEvent" | "Approval" | "Outcome") =>
     sorted(reader.nodes(node)).filter((row) => kept.has(String(row["plan"])));
 
   const approvals: SnapshotPlans["approvals"][number][] = [];
@@ -262,12 +264,18 @@ async function plansDocument(reader: RowReader, since: string, named: Set<number
   for (const row of ofKept("Outcome")) {
     outcomes.push({ ...(await reader.form<OutcomeView>(row)), record: Number(row["id"]) });
   }
+  const newest = new Map<string, ChangeEvent & { readonly record: number }>();
+  for (const row of ofKept("ChangeEvent")) {
+    const event = await reader.form<ChangeEvent>(row);
+    newest.set(changeEntryId(event), { ...event, record: Number(row["id"]) });
+  }
+  const events = newest.size === 0 ? undefined : [...newest.values()].sort((a, b) => a.record - b.record);
   const decisions: DecisionView[] = [];
   for (const row of sorted(reader.nodes("Decision"))) {
     const decision = await reader.form<DecisionView>(row);
     if (decision.time >= since || kept.has(planOf(decision.transaction))) decisions.push(decision);
   }
-  return { format: "tenure-snapshot-plans/1", plans, approvals, decisions, outcomes };
+  return { format: "tenure-snapshot-plans/1", plans, events, approvals, decisions, outcomes };
 }
 
 /** A transaction is named by its plan, or by plan and device (`PLAN/DEVICE`) where each device has one of its own. */

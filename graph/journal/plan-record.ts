@@ -9,6 +9,8 @@ import type { Reason } from "../../plan/review/reason.ts";
 /** A plan as it was offered for approval. */
 export interface PlanRecord {
   readonly plan: string;
+  /** The id of the first plan of its change. Read it with `changeOf` of the plan index. */
+  readonly change?: string | undefined;
   /** The digest that an approval binds: of the plan's header document, which names every section's digest. */
   readonly digest: Digest;
   readonly direction: PlanDirection;
@@ -68,6 +70,10 @@ export interface ApprovalEntry extends DecisionSource {
   readonly hold: "hold" | "start";
   /** It lasts while the change is the same. */
   readonly carry?: true | undefined;
+  /** A device that is paused gets the change later. Read it with `outlastsPause`. */
+  readonly outlastsPause?: true | undefined;
+  /** It was given after the plan had run, for the devices that still lack the change. */
+  readonly isRenewal?: true | undefined;
   /** The plan from which it was carried over. */
   readonly carriedFrom?: string | undefined;
   /** Groups of the approval policy that the approver is in; absent: none. */

@@ -9,6 +9,7 @@ import type { Digest } from "../canonical-json.ts";
 import type { DeviceEntry } from "./device-record.ts";
 import type { PlanEntry, ApprovalEntry, RefusalEntry } from "./plan-record.ts";
 import type { DecisionValue } from "../../contract/transaction-record.ts";
+import type { ChangeEntry } from "./change-record.ts";
 
 /** One accepted change of desired state. `body` is the digest of the canonical `StoredBody`. */
 export interface RevisionEntry {
@@ -104,6 +105,7 @@ export type JournalEntry =
   | { readonly kind: "revision"; readonly body: RevisionEntry }
   | { readonly kind: "device"; readonly body: DeviceEntry }
   | { readonly kind: "plan"; readonly body: PlanEntry }
+  | { readonly kind: "change"; readonly body: ChangeEntry }
   | { readonly kind: "approval"; readonly body: ApprovalEntry }
   | { readonly kind: "refusal"; readonly body: RefusalEntry }
   | { readonly kind: "decision"; readonly body: DecisionEntry }
@@ -118,6 +120,7 @@ export const JOURNAL_KINDS: ReadonlySet<string> = new Set<JournalKind>([
   "revision",
   "device",
   "plan",
+  "change",
   "approval",
   "refusal",
   "decision",

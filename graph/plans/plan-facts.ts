@@ -1,92 +1,53 @@
-/** Durable facts about a plan that its state does not hold. The stored format has no conditions of plans. */
+/** Reads and records the facts about a plan. `journal/change-record.ts` lists their types. */
 import { digestOf } from "../canonical-json.ts";
-import type { ConditionEntry } from "../journal/record.ts";
+import type { FactKey, FactType } from "../journal/change-record.ts";
+import type { PlanReads } from "../reads/plan-reads.ts";
+import type { StoreWrites } from "../writes.ts";
+import type { Fact } from "./change-events.ts";
 
-/**
- * `Spoiled`: it needs a new approval. `Overdue`: its approval expired before each device had it.
- * `Missed`: the window of its pull request ended before it was approved. The audit log copies these three.
- * `Stopped`: Tenure does not plan it again. `Cancelled`: a person has given it up. `Interrupted`: its workflow was lost.
- * `OutlastsPause`: its lasting approval outlasts a pause. Earlier releases told the operator that such a device gets nothing.
- * `WriteDropped`: desired state has dropped a part that a device lacks: a resource that waited, or a write that was lost.
- * `ReviewedAs`: of one approver, the digest of the earlier plan or the preview that this person saw.
- */
-export type PlanFact =
-  | "Spoiled"
-  | "Overdue"
-  | "Missed"
-  | "Stopped"
-  | "Cancelled"
-  | "Interrupted"
-  | "OutlastsPause"
-  | "WriteDropped"
-  | "ReviewedAs";
+type FactReader = Pick<PlanReads, "planIndex">;
+type FactStore = FactReader & Pick<StoreWrites, "recordChange">;
 
-/** Of one device of a plan, which has applied it. `Unsaved`: no save has succeeded since. `Lost`: it has lost the change. */
-export type WriteFactType = "Unsaved" | "Lost";
+/** The id of a plan, or a part of one. */
+type FactSubject = string | Pick<FactKey, "plan" | "about">;
 
-interface FactStore {
-  condition(
-    subject: ConditionEntry["subject"],
-    type: string,
-  ): Promise<Pick<ConditionEntry, "status" | "message"> | undefined>;
-  recordCondition(condition: ConditionEntry): Promise<unknown>;
+export function deviceOfPlan(plan: string, device: string): FactSubject {
+  return { plan, about: device };
 }
 
-/** No service can have this name. */
-export function planAsSubject(plan: string): ConditionEntry["subject"] {
-  return { kind: "service", name: `plan/${plan}` };
+/** A name may have any length and characters. */
+export function approverOfPlan(plan: string, approver: string): FactSubject {
+  return { plan, about: digestOf(approver).slice(0, 32) };
 }
 
-/** The inverse of `planAsSubject`. */
-export function planOfSubject(subject: ConditionEntry["subject"]): string | undefined {
-  return subject.kind === "service" ? /^plan\/(.+)$/u.exec(subject.name)?.[1] : undefined;
+function keyOf(subject: FactSubject, type: FactType): FactKey {
+  return typeof subject === "string" ? { plan: subject, type } : { ...subject, type };
 }
 
-/** The key of the facts about one device of a plan. */
-export function deviceOfPlan(plan: string, device: string): string {
-  return `${plan}/${device}`;
+/** Also if it no longer holds. */
+export async function storedFact(store: FactReader, subject: FactSubject, type: FactType): Promise<Fact | undefined> {
+  return (await store.planIndex()).events.fact(keyOf(subject, type));
 }
 
-/** The key of the facts about one approver of a plan. A name may have any length and characters. */
-export function approverOfPlan(plan: string, approver: string): string {
-  return `${plan}/${digestOf(approver).slice(0, 32)}`;
-}
-
-/** The message of the fact, if the plan has it. */
-export async function factOf(
-  store: FactStore,
-  plan: string,
-  type: PlanFact | WriteFactType,
-): Promise<string | undefined> {
-  const condition = await store.condition(planAsSubject(plan), type);
-  return condition?.status === "true" ? condition.message : undefined;
+/** The message of the fact, if it holds. */
+export async function factOf(store: FactReader, subject: FactSubject, type: FactType): Promise<string | undefined> {
+  const fact = await storedFact(store, subject, type);
+  return fact?.holds === true ? fact.message : undefined;
 }
 
 /** The first message stays, so that each is reported once. */
-export async function recordFact(
-  store: FactStore,
-  plan: string,
-  type: PlanFact | WriteFactType,
-  message: string,
-): Promise<void> {
-  if ((await factOf(store, plan, type)) !== undefined) return;
-  await write(store, plan, { type, status: "true", message: message.slice(0, 1000).replace(/\p{Cs}/gu, "\uFFFD") });
+export async function recordFact(store: FactStore, subject: FactSubject, type: FactType, text: string): Promise<void> {
+  if ((await factOf(store, subject, type)) !== undefined) return;
+  const message = text.slice(0, 1000).toWellFormed();
+  await store.recordChange({ event: "fact", ...keyOf(subject, type), holds: true, message });
+}
+
+export async function endFact(store: FactStore, subject: FactSubject, type: FactType): Promise<void> {
+  if ((await factOf(store, subject, type)) === undefined) return;
+  await store.recordChange({ event: "fact", ...keyOf(subject, type), holds: false, message: "" });
 }
 
 /** A person has started the plan again, so it is neither dismissed nor interrupted. */
 export async function takeUpAgain(store: FactStore, plan: string): Promise<void> {
   for (const type of ["Cancelled", "Interrupted"] as const) await endFact(store, plan, type);
-}
-
-export async function endFact(store: FactStore, plan: string, type: PlanFact | WriteFactType): Promise<void> {
-  if ((await factOf(store, plan, type)) !== undefined) await write(store, plan, { type, status: "false", message: "" });
-}
-
-async function write(
-  store: FactStore,
-  plan: string,
-  fact: Pick<ConditionEntry, "type" | "status" | "message">,
-): Promise<void> {
-  const unsaid = { path: undefined, revision: undefined, observation: undefined };
-  await store.recordCondition({ subject: planAsSubject(plan), ...fact, reason: fact.type, ...unsaid });
 }

@@ -12,6 +12,9 @@ import {
   isAfter,
 } from "./plan-view.ts";
 import type { PlanRecord } from "../journal/plan-record.ts";
+import { changeOfPlan } from "../upgrade/changes.ts";
+import { type ChangeEvent, type ChangeEventLookup, ChangeEvents } from "./change-events.ts";
+import type { EndEntry } from "../journal/change-record.ts";
 
 /** `written`: applied or partial. */
 export type PlanClass = PlanState | "all" | "written" | "with-operations";
@@ -23,14 +26,15 @@ export interface OutcomeSpan {
   readonly last: number;
 }
 
-/** Approvals and outcomes are in the order of their records. */
+/** Events, approvals and outcomes are in the order of their records. */
 export interface PlanUpdate {
   readonly plans: readonly PlanView[];
+  readonly events: readonly ChangeEvent[];
   readonly approvals: readonly (ApprovalView & Moment)[];
   readonly outcomes: readonly OutcomeSpan[];
 }
 
-export type PlanLookup = Omit<PlanIndex, "update">;
+export type PlanLookup = Omit<PlanIndex, "update" | "addEvent">;
 
 /** Spans that are at most this many records apart are joined. */
 const SPAN_GAP = 16;
@@ -39,6 +43,8 @@ export class PlanIndex {
   readonly #views = new Map<string, PlanView>();
   readonly #classes = new PlanGroups<PlanClass>();
   readonly #followers = new PlanGroups();
+  readonly #byChange = new PlanGroups();
+  readonly #events = new ChangeEvents();
   /** Oldest first. A plan has an entry for each transition since the index was loaded. */
   readonly #transitions: PlanView[] = [];
   readonly #approvals = new Map<string, PlanUpdate["approvals"]>();
@@ -46,6 +52,25 @@ export class PlanIndex {
 
   get classes(): ReadonlyGroups<PlanClass> {
     return this.#classes;
+  }
+
+  get events(): ChangeEventLookup {
+    return this.#events;
+  }
+
+  /** The id of its change. A revert and the step of a procedure are changes of their own here. */
+  changeOf(plan: PlanRecord): string {
+    return changeOfPlan(plan, (id) => this.get(id)?.plan);
+  }
+
+  /** The recorded end of its change. */
+  endOf(plan: PlanRecord): EndEntry | undefined {
+    return this.#events.end(this.changeOf(plan));
+  }
+
+  /** The stored plans of a change, oldest first. */
+  plansOf(change: string): readonly PlanView[] {
+    return this.#byChange.of([change]);
   }
 
   /** Grows with each new plan and each transition. */
@@ -104,10 +129,16 @@ export class PlanIndex {
     return this.#outcomes.get(plan) ?? [];
   }
 
-  update({ plans, approvals, outcomes }: PlanUpdate): void {
+  update({ plans, events, approvals, outcomes }: PlanUpdate): void {
     for (const view of [...plans].sort(byLastChange)) this.#put(view);
+    for (const view of plans) this.#byChange.add(this.changeOf(view.plan), view);
+    for (const event of events) this.addEvent(event);
     for (const approval of approvals) this.#approvals.set(approval.plan, [...this.approvals(approval.plan), approval]);
     for (const span of outcomes) this.#addSpan(span);
+  }
+
+  addEvent(event: ChangeEvent): void {
+    this.#events.add(event);
   }
 
   #put(view: PlanView): void {

@@ -1,12 +1,13 @@
-/** Turns rows of the tables `Plan`, `Approval` and `Outcome` into updates of the plan index. */
+/** Turns rows of the tables `Plan`, `ChangeEvent`, `Approval` and `Outcome` into updates of the plan index. */
 import type { PlanState } from "../../contract/plan-state.ts";
 import type { Change } from "../apply/change.ts";
 import type { ResultRow } from "../database/ladybug.ts";
 import type { PlanRecord } from "../journal/plan-record.ts";
 import type { RowReader } from "../reads/row-reader.ts";
-import { APPROVALS, OUTCOME_SPANS, PLANS, META } from "../statements/reads.ts";
+import { APPROVALS, CHANGE_EVENTS, OUTCOME_SPANS, PLANS, META } from "../statements/reads.ts";
 import type { OutcomeSpan, PlanLookup, PlanUpdate } from "./plan-index.ts";
 import { type ApprovalView, type Moment, type PlanView, UNNUMBERED } from "./plan-view.ts";
+import type { ChangeEvent } from "./change-events.ts";
 
 export async function storedPlans(reader: RowReader): Promise<PlanUpdate> {
   const plans: PlanView[] = [];
@@ -18,7 +19,7 @@ export async function storedPlans(reader: RowReader): Promise<PlanUpdate> {
   const approvals: (ApprovalView & Moment)[] = [];
   for (const row of await reader.rows(APPROVALS)) approvals.push(await approvalOf(reader, row));
   const outcomes = (await reader.rows(OUTCOME_SPANS)).map((row) => spanOf(row, "oldest", "newest"));
-  return { plans, approvals, outcomes };
+  return { plans, events: await reader.forms<ChangeEvent>(CHANGE_EVENTS), approvals, outcomes };
 }
 
 export async function changedPlans(
@@ -26,10 +27,11 @@ export async function changedPlans(
   known: PlanLookup,
   changes: readonly Change[],
 ): Promise<PlanUpdate> {
-  const rowsOf = (table: "Plan" | "Approval" | "Outcome"): readonly ResultRow[] =>
+  const rowsOf = (table: "Plan" | "ChangeEvent" | "Approval" | "Outcome"): readonly ResultRow[] =>
     changes.flatMap((change) => ("node" in change && change.node === table ? [...change.rows] : []));
   return {
     plans: await Promise.all(rowsOf("Plan").map((row) => planOf(reader, row, known.get(String(row["id"]))))),
+    events: await reader.parseAll<ChangeEvent>(rowsOf("ChangeEvent")),
     approvals: await Promise.all(rowsOf("Approval").map((row) => approvalOf(reader, row))),
     outcomes: rowsOf("Outcome").map((row) => spanOf(row, "id", "id")),
   };

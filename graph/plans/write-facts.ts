@@ -1,6 +1,7 @@
 /** Facts about a write that a device has applied and may not keep. They end when their cause does. */
 import type { GraphStore } from "../store.ts";
-import { type WriteFactType, planOfSubject } from "./plan-facts.ts";
+
+type WriteFactType = "Unsaved" | "Lost";
 
 export interface WriteFact {
   readonly plan: string;
@@ -13,10 +14,13 @@ export interface WriteFact {
 
 /** Usually there are none, and asking costs no query. */
 export async function writeFacts(store: GraphStore, type: WriteFactType): Promise<readonly WriteFact[]> {
-  return (await store.trueConditions(type)).flatMap(({ subject, message, time }) => {
-    const [plan, device] = planOfSubject(subject)?.split("/") ?? [];
-    return plan === undefined || device === undefined ? [] : { plan, device, message, since: Date.parse(time) };
-  });
+  const facts = (await store.planIndex()).events.holding(type);
+  return facts.map(({ plan, about = "", message, time }) => ({
+    plan,
+    device: about,
+    message,
+    since: Date.parse(time),
+  }));
 }
 
 /** The plans that have this fact about the device. */

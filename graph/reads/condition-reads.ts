@@ -27,8 +27,6 @@ export function isFoundAfter({ record = UNNUMBERED, time }: ConditionView, event
 export interface ConditionReads {
   conditions(subject?: Subject): Promise<readonly ConditionView[]>;
   condition(subject: Subject, type: string): Promise<ConditionView | undefined>;
-  /** Of any subject, in no particular order. */
-  trueConditions(type: string): Promise<readonly StoredCondition[]>;
   /** Newest revision that wrote each device; a device that none wrote, and so none was imported of, is left out. */
   newestRevisions(): Promise<ReadonlyMap<string, number>>;
   /** Newest revision that wrote this one; 0 where none did. */
@@ -59,7 +57,6 @@ export function createConditionReads({ rows, catalog }: Reader): ConditionReads 
     newestRevisions: async () => new Map((await catalog()).devices.revisions),
     newestRevision,
     conditions: async (subject) => Promise.all((await catalog()).conditions(subject).map(view)),
-    trueConditions: async (type) => (await catalog()).trueConditions(type),
     async condition(subject, type) {
       const stored = (await catalog()).condition(conditionId(subject, type));
       return stored && view(stored);

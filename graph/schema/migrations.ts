@@ -96,6 +96,13 @@ export const MIGRATIONS: readonly Migration[] = [
       "ALTER TABLE Plan ADD changed INT64 DEFAULT 0",
     ],
   },
+  {
+    number: 6,
+    statements: [
+      // The end of a change, and the facts about its plans.
+      "CREATE NODE TABLE ChangeEvent(id INT64 PRIMARY KEY, plan STRING, form STRING)",
+    ],
+  },
 ];
 
 /** The model that this version works on. */

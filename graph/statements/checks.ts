@@ -130,6 +130,10 @@ export const NODE_ROWS: Readonly<Record<NodeName, NodeRowStatements>> = {
     rows: "UNWIND $ids AS id MATCH (n:Decision {id: id}) RETURN n.id AS id, n.form AS form",
     keys: "MATCH (n:Decision) RETURN n.id AS id",
   },
+  ChangeEvent: {
+    rows: "UNWIND $ids AS id MATCH (n:ChangeEvent {id: id}) RETURN n.id AS id, n.plan AS plan, n.form AS form",
+    keys: "MATCH (n:ChangeEvent) RETURN n.id AS id",
+  },
   Outcome: {
     rows: "UNWIND $ids AS id MATCH (n:Outcome {id: id}) RETURN n.id AS id, n.plan AS plan, n.form AS form",
     keys: "MATCH (n:Outcome) RETURN n.id AS id",

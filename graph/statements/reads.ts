@@ -104,6 +104,7 @@ export const REVISION_AT_TIME = "MATCH (n:Revision) WHERE n.time <= $time RETURN
 export const PLANS =
   "MATCH (n:Plan) RETURN n.id AS id, n.state AS state, n.opened AS opened, n.form AS form, n.latest AS latest, n.record AS record, n.changed AS changed";
 export const APPROVALS = "MATCH (n:Approval) RETURN n.id AS id, n.kind AS kind, n.form AS form ORDER BY id";
+export const CHANGE_EVENTS = "MATCH (n:ChangeEvent) RETURN n.id AS id, n.form AS form ORDER BY id";
 /** Outcomes may be millions. Those of one plan lie close together, except after a retry or in a slow rollout. */
 export const OUTCOME_SPANS =
   "MATCH (n:Outcome) RETURN n.plan AS plan, n.id / 256 AS block, min(n.id) AS oldest, max(n.id) AS newest ORDER BY oldest";

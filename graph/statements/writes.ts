@@ -45,6 +45,7 @@ export const CREATE_NODES: Readonly<Record<NodeName, BatchStatement>> = {
   ),
   Approval: structs("UNWIND $rows AS r CREATE (:Approval {id: r.id, plan: r.plan, kind: r.kind, form: r.form})"),
   Decision: structs("UNWIND $rows AS r CREATE (:Decision {id: r.id, form: r.form})"),
+  ChangeEvent: structs("UNWIND $rows AS r CREATE (:ChangeEvent {id: r.id, plan: r.plan, form: r.form})"),
   Outcome: structs("UNWIND $rows AS r CREATE (:Outcome {id: r.id, plan: r.plan, form: r.form})"),
   Condition: structs("UNWIND $rows AS r CREATE (:Condition {id: r.id, subject: r.subject, form: r.form})"),
 };
@@ -140,6 +141,7 @@ export const COPY_NODES: Readonly<Record<NodeName, BatchStatement>> = {
   ),
   Approval: structs("COPY Approval FROM (UNWIND $rows AS r RETURN r.id, r.plan, r.kind, r.form)"),
   Decision: structs("COPY Decision FROM (UNWIND $rows AS r RETURN r.id, r.form)"),
+  ChangeEvent: structs("COPY ChangeEvent FROM (UNWIND $rows AS r RETURN r.id, r.plan, r.form)"),
   Outcome: structs("COPY Outcome FROM (UNWIND $rows AS r RETURN r.id, r.plan, r.form)"),
   Condition: structs("COPY Condition FROM (UNWIND $rows AS r RETURN r.id, r.subject, r.form)"),
 };

@@ -5,7 +5,7 @@
  *     p-2  replacement   partial     it got the approvals of p-1, and r2 was down
  *     p-3  late (r2)     applying    it got the approvals of p-2
  *
- * The change is derived from the journal, and never stored. Times are epoch milliseconds.
+ * Each plan names its change in the journal. Times are epoch milliseconds.
  */
 import type { TimedApproval } from "../approval/approval-window.ts";
 import type { Reason } from "../review/reason.ts";
@@ -76,6 +76,13 @@ export interface PlanChain {
   readonly id: string;
   /** Oldest first. */
   readonly plans: readonly [ChangePlan, ...ChangePlan[]];
+  /** Recorded once a partial plan has no device left. Any other end is the state of a plan. */
+  readonly end?: ChangeEnd | undefined;
+}
+
+export interface ChangeEnd {
+  readonly status: "applied" | "cancelled";
+  readonly reason?: string | undefined;
 }
 
 export interface Change extends PlanChain {
@@ -146,6 +153,10 @@ export interface Situation extends Clock {
   readonly halt?: { readonly needs: "approval" | "attention"; readonly message: string } | undefined;
   /** By id, what a late device waits for besides its own answer: an earlier change, a pause or a reservation. */
   readonly obstacles?: ReadonlyMap<string, string>;
+  /** Why the approvals of the current plan no longer let its late devices catch up. */
+  readonly shortfall?: string | undefined;
+  /** Why the current plan, which has not started, can never start in its window. */
+  readonly lostWindow?: string | undefined;
 }
 
 export function isUndecided({ state }: Pick<ChangePlan, "state">): boolean {

@@ -1,4 +1,4 @@
-/** Approvals that are given to a change, and not only to its plan: by `tenure approve`, `--carry` or a review. */
+/** Approvals that are given to a change, and not only to its plan. */
 import { commonWindow, hasExpired } from "../approval/approval-window.ts";
 import type { Reason, ReasonCode } from "../review/reason.ts";
 import { type ChangePlan, type PlanChain, isReplaced, isUndecided, planIn } from "./change.ts";

@@ -35,10 +35,11 @@ export interface LateDevice extends RemainingDevice {
   readonly catchUp: CatchUp;
 }
 
-/** Also after the approvals have expired, or the catch-up has stopped. Empty after a cancel. */
+/** Also after the approvals have expired, or the catch-up has stopped. Empty after a cancel or the end. */
 export function lateDevices(change: Change, partial: ChangePlan, clock: Clock): readonly LateDevice[] {
   const remainder = change.remainders.get(partial.id);
-  if (remainder === undefined || !mayBeCarried({ ...partial, predatesLoss: false })) return [];
+  if (remainder === undefined || change.end !== undefined) return [];
+  if (!mayBeCarried({ ...partial, predatesLoss: false })) return [];
   const attempts = attemptsByDevice(change, partial);
   const stop = catchUpStop(change, partial);
   const late = remainder.devices.filter(({ state }) => state === "late");
@@ -46,6 +47,11 @@ export function lateDevices(change: Change, partial: ChangePlan, clock: Clock): 
     const own = { device, attempts: attempts.get(device.id) ?? [], stop };
     return { ...device, catchUp: catchUpOf(change, partial, own, clock) };
   });
+}
+
+/** Tenure plans for it when it answers. */
+export function isDue({ catchUp }: LateDevice): boolean {
+  return catchUp.kind === "due";
 }
 
 export function catchesUp({ catchUp }: LateDevice): boolean {

@@ -4,6 +4,7 @@ import { reasonsLine } from "../review/reason.ts";
 import { namesText } from "../text/value-text.ts";
 import {
   type Change,
+  type ChangeEnd,
   type ChangePlan,
   type Clock,
   type Remainder,
@@ -20,6 +21,7 @@ import { areLasting, awaitsCarriedApprovals, awaitsReplacement, expiryOf, mayBeC
 import { type LateDevice, catchesUp, lateDevices, manualRefresh } from "./late-devices.ts";
 import { awaitedTurn, dueComparisons, endOfBatchWait } from "./rollout-turns.ts";
 import { timestampText } from "../text/time-text.ts";
+import { reachedEnd } from "./status.ts";
 
 /** These only write records, so the server performs them at once. */
 export type Bookkeeping =
@@ -28,7 +30,9 @@ export type Bookkeeping =
   | { readonly kind: "carry-approvals"; readonly plan: string }
   /** The plan `by` has brought the change of a partial plan to a device. */
   | { readonly kind: "record-caught-up"; readonly plan: string; readonly device: string; readonly by: string }
-  | { readonly kind: "record-applied"; readonly plan: string };
+  | { readonly kind: "record-applied"; readonly plan: string }
+  /** `plan` is the id of the change, which has so many `plans`. */
+  | { readonly kind: "record-end"; readonly plan: string; readonly plans: number; readonly end: ChangeEnd };
 
 export type NotedFact = "spoiled" | "overdue" | "stopped";
 
@@ -44,11 +48,18 @@ export type ChangeAction = Bookkeeping | DeviceWork;
 const BURST = { plans: 5, ms: 10 * 60_000 };
 
 export function nextActions(change: Change, situation: Situation): readonly ChangeAction[] {
-  return change.plans.flatMap((plan) => {
-    if (isUndecided(plan)) return [...takeOver(change, plan, situation), ...replaceOpen(change, plan, situation)];
-    if (plan.state === "stale") return replaceEnded(change, plan, situation);
-    return plan.state === "partial" ? catchUp(change, plan, situation) : [];
-  });
+  const actions = change.plans.flatMap((plan) => planActions(change, plan, situation));
+  // A plan that is about to be recorded as applied needs no other record of its end.
+  const end = actions.some(({ kind }) => kind.startsWith("record-")) ? undefined : reachedEnd(change);
+  return end === undefined ? actions : [{ kind: "record-end", plan: change.id, plans: change.plans.length, end }];
+}
+
+function planActions(change: Change, plan: ChangePlan, situation: Situation): readonly ChangeAction[] {
+  if (isUndecided(plan) && change.end !== undefined)
+    return [{ kind: "withdraw", plan: plan.id, actor: plan.author, comment: `its change is ${change.end.status}` }];
+  if (isUndecided(plan)) return [...takeOver(change, plan, situation), ...replaceOpen(change, plan, situation)];
+  if (plan.state === "stale") return change.end === undefined ? replaceEnded(change, plan, situation) : [];
+  return plan.state === "partial" ? catchUp(change, plan, situation) : [];
 }
 
 export function isDeviceWork(action: ChangeAction): action is DeviceWork {

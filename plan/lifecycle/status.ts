@@ -5,6 +5,7 @@ import { reasonsLine } from "../review/reason.ts";
 import { namesText } from "../text/value-text.ts";
 import {
   type Change,
+  type ChangeEnd,
   type ChangePlan,
   type Remainder,
   type Situation,
@@ -56,11 +57,12 @@ export function risksText(writes: readonly WriteAtRisk[]): string {
 }
 
 function statusOfSending(change: Change, situation: Situation): ChangeStatus {
+  if (change.end !== undefined) return { status: change.end.status, reason: change.end.reason };
   const plan = currentPlan(change);
-  const { cancelled, reverted, superseded, interrupted } = plan.facts;
+  const { interrupted } = plan.facts;
   if (plan.state === "applied") return { status: "applied" };
   if (plan.state === "applying") return runningStatus(situation);
-  const givenUp = cancelled ?? reverted ?? superseded;
+  const givenUp = whyGivenUp(plan);
   if (givenUp !== undefined) return { status: "cancelled", reason: givenUp };
   if (interrupted !== undefined) return needsAttention(interrupted);
   switch (plan.state) {
@@ -83,6 +85,21 @@ function statusOfSending(change: Change, situation: Situation): ChangeStatus {
   }
 }
 
+export function whyGivenUp({ facts }: ChangePlan): string | undefined {
+  return facts.cancelled ?? facts.reverted ?? facts.superseded;
+}
+
+/** The end to record. What a partial plan has left to do follows from desired state, so it would not stay the same. */
+export function reachedEnd(change: Change): ChangeEnd | undefined {
+  if (change.end !== undefined || change.remainders.size === 0) return undefined;
+  if (change.plans.some(({ state }) => state === "applying")) return undefined;
+  const plan = currentPlan(change);
+  if (plan.state === "applied") return { status: "applied" };
+  const remainder = change.remainders.get(plan.id);
+  if (remainder === undefined || remainder.devices.some(isLacking)) return undefined;
+  return (whyGivenUp(plan) ?? plan.facts.interrupted) === undefined ? settledStatus(remainder) : undefined;
+}
+
 function needsAttention(reason: string): ChangeStatus {
   return { status: "needs-attention", reason };
 }
@@ -100,6 +117,7 @@ function statusBeforeStart(change: Change, plan: ChangePlan, situation: Situatio
     if (!mayBeCarried(plan))
       return needsAttention(plan.facts.stopped ?? `it is out of date: ${reasonsLine(staleness)}`);
   }
+  if (situation.lostWindow !== undefined) return needsAttention(situation.lostWindow);
   if (plan.state === "held") return { status: "scheduled", reason: startText(plan, situation) };
   return { status: "needs-approval", reason: plan.isAutomatic ? plan.facts.spoiled : undefined };
 }
@@ -119,7 +137,8 @@ function replanning(plan: ChangePlan, { now, zone = DEFAULT_ZONE }: Situation): 
   return { status: "scheduled", reason: "it is out of date, and Tenure is planning it again" };
 }
 
-function partialStatus(change: Change, plan: ChangePlan, { now, zone, obstacles }: Situation): ChangeStatus {
+function partialStatus(change: Change, plan: ChangePlan, situation: Situation): ChangeStatus {
+  const { now, zone, obstacles, shortfall } = situation;
   const remainder = change.remainders.get(plan.id);
   if (remainder === undefined) return needsAttention(failureOf(plan));
   const late = lateDevices(change, plan, { now, zone });
@@ -129,6 +148,8 @@ function partialStatus(change: Change, plan: ChangePlan, { now, zone, obstacles 
   const halted = late.find((device) => !catchesUp(device));
   if (halted !== undefined) return haltedStatus(halted);
   if (late.length === 0) return settledStatus(remainder);
+  if (shortfall !== undefined)
+    return { status: "needs-approval", reason: `for ${namesText(namesOf(late))}: ${shortfall}` };
   const [obstacle] = late.flatMap(({ id }) => obstacles?.get(id) ?? []);
   const reason = `on ${namesText(namesOf(late))}${untilText(plan, zone)}`;
   return { status: "pending", reason: obstacle === undefined ? reason : `${reason}: ${obstacle}` };
@@ -141,7 +162,7 @@ function haltedStatus({ name, catchUp }: LateDevice): ChangeStatus {
 }
 
 /** No device waits for the change any more. It is applied only if each of them has it. */
-function settledStatus({ devices }: Remainder): ChangeStatus {
+function settledStatus({ devices }: Remainder): ChangeEnd {
   const dropped = devices.filter(({ state }) => state === "dropped");
   if (dropped.length === 0) return { status: "applied" };
   return { status: "cancelled", reason: `it is no longer needed on ${namesText(namesOf(dropped))}` };

@@ -32,6 +32,8 @@ const NEEDS_TEMPORAL = "watch status";
 /** Recorded commands that an upgrade step of the changelog changes. */
 const UPGRADED_STEPS: Readonly<Record<string, string>> = {
   "service put network/storage.yaml --commit HEAD": "service put network/storage.yaml --commit HEAD --repair",
+  "plan withdraw $PLAN --comment keep": "plan cancel $PLAN --comment keep",
+  "plan withdraw $PLAN --comment later": "plan cancel $PLAN --comment later",
 };
 /** An upgrade runs over a hundred commands. */
 const UPGRADE_MS = 5 * PATIENCE_MS;

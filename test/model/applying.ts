@@ -118,14 +118,14 @@ export async function lift(trial: Trial, plan: Plan): Promise<void> {
   await compare(trial);
 }
 
-export async function cancel(trial: Trial, plan: Plan, verb: "cancel" | "withdraw"): Promise<void> {
+export async function cancel(trial: Trial, plan: Plan): Promise<void> {
   const { product } = trial;
-  trial.note(`${verb} ${trial.nameOf(plan)}`);
+  trial.note(`cancel ${trial.nameOf(plan)}`);
   product.clearLogs();
-  await product.api.post(`/plans/${plan.id}/${verb}`, {});
+  await product.api.post(`/plans/${plan.id}/cancel`, {});
   plan.state = (await product.ended(plan.id)).state;
   trial.network.holds.cancel(plan);
-  expectNone(plan.state !== (verb === "cancel" ? "cancelled" : "withdrawn") && [`the plan is ${plan.state}`]);
+  expectNone(plan.state !== "cancelled" && [`the plan is ${plan.state}`]);
   await compare(trial);
 }
 

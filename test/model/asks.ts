@@ -12,7 +12,6 @@ const STATES: Table<readonly string[]> = {
   approve: ["waiting"],
   release: ["held"],
   cancel: ["held"],
-  withdraw: ["held"],
   retry: ["aborted", "partial"],
   revert: ["applied", "partial"],
   "refresh-plan": ["waiting", "held", "stale", "aborted", "partial"],

@@ -31,13 +31,17 @@ export async function applyCarried(trial: Trial, plan: Plan): Promise<void> {
   const place = unrelatedPlace(plan, changedDevices(trial, plan));
   if (place === undefined || network.holds.plans.length > 0) return apply(trial, plan);
 
-  trial.note(`approve ${trial.nameOf(plan)} with --hold --carry`);
-  await approve(trial, plan, { hold: "hold", carry: true });
+  trial.note(`approve ${trial.nameOf(plan)} with --hold, to last`);
+  await product.setLastingApprovals(true);
+  await approve(trial, plan, { hold: "hold" });
   keepHeld(trial, plan);
   product.watchers.arePaused = true;
+  await product.setLastingApprovals(false);
   const value = network.running[place] === "1" ? "2" : "1";
   await apply(trial, (await request(trial, { kind: "edit", place, value, ...APPROVED }))!);
+  await product.setLastingApprovals(true);
   await product.settle();
+  await product.setLastingApprovals(false);
   product.watchers.arePaused = false;
 
   const plans = await product.api.get<PlanSummary[]>("/plans");
@@ -70,12 +74,13 @@ export async function applyLate(trial: Trial, plan: Plan): Promise<void> {
   const [device] = changedDevices(trial, plan);
   if (device === undefined || plan.policy !== "per-device") return apply(trial, plan);
 
-  trial.note(`${device} goes down; approve ${trial.nameOf(plan)} with --carry`);
+  trial.note(`${device} goes down; approve ${trial.nameOf(plan)} to last`);
+  await product.setLastingApprovals(true);
   product.watchers.arePaused = true;
   network.down.add(device);
   product.setDown(device, true);
   product.clearLogs();
-  await approve(trial, plan, { carry: true });
+  await approve(trial, plan);
   await finish(trial, plan);
 
   trial.note(`${device} returns`);
@@ -85,5 +90,6 @@ export async function applyLate(trial: Trial, plan: Plan): Promise<void> {
   await product.settle();
   await finish(trial, plan);
   expectNone(plan.state !== "applied" && [`plan law 13: ${device} has not caught up`]);
+  await product.setLastingApprovals(false);
   product.watchers.arePaused = false;
 }

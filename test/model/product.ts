@@ -137,7 +137,7 @@ export class Product {
     // The model predicts every read of a device.
     const config = { approval: { policy: "policy.yaml" }, sources, drift: { every: "off" } };
     writeFileSync(join(this.#folder, "config.yaml"), JSON.stringify(config));
-    writeFileSync(join(this.#folder, "policy.yaml"), JSON.stringify(POLICY));
+    writeFileSync(join(this.#folder, "policy.yaml"), JSON.stringify({ ...POLICY, lastingApprovals: false }));
     mkdirSync(join(this.#folder, "profiles"));
     writeFileSync(join(this.#folder, PROFILE_FILE), JSON.stringify(PROFILE));
     await this.#open();
@@ -212,6 +212,20 @@ export class Product {
   /** Drops all history that nothing needs. */
   async prune(): Promise<void> {
     await this.run("/history/prune", { before: "+30s", mode: "prune", recent: "delete", key: randomUUID() });
+  }
+
+  /** Each sequence begins with exact approvals, so that Tenure makes no plan that the model did not ask for. */
+  async setLastingApprovals(lastingApprovals: boolean): Promise<void> {
+    const file = join(this.#folder, "policy.yaml");
+    writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, "utf8")), lastingApprovals }));
+    await this.api.post("/policy/reload", {});
+  }
+
+  /** In a week, whose other approvals last. */
+  async withApprovals<T>({ isLasting }: { readonly isLasting: boolean }, work: () => Promise<T>): Promise<T> {
+    if (isLasting) return work();
+    await this.setLastingApprovals(false);
+    return work().finally(() => this.setLastingApprovals(true));
   }
 
   /** Makes this user the only member of the group `core`. */

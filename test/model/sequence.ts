@@ -67,8 +67,7 @@ export class Sequence extends Trial {
       case "retry":
         return apply(this, pickedPlan(this.network, step)!);
       case "cancel":
-      case "withdraw":
-        return cancel(this, pickedPlan(network, step)!, step.kind);
+        return cancel(this, pickedPlan(network, step)!);
       case "lift":
         return lift(this, pickedPlan(network, step)!);
       case "permission":

@@ -81,7 +81,7 @@ export type Request =
 
 export type Step =
   | (Request & Planning)
-  | { readonly kind: "approve" | "retry" | "release" | "cancel" | "withdraw" | "lift"; readonly pick: number }
+  | { readonly kind: "approve" | "retry" | "release" | "cancel" | "lift"; readonly pick: number }
   | {
       readonly kind: "out-of-band";
       readonly place: string;

@@ -32,7 +32,7 @@ describe.skipIf(lacksRouters)("checked changes on two FRR edges", { timeout: 2 *
   let site, lab, network;
 
   beforeAll(async () => {
-    site = await startSite({ transaction: {} });
+    site = await startSite({ exactApprovals: true, transaction: {} });
     lab = procedureLab(site);
     network = await startEdgeNetwork((router) => started.push(router));
     for (const { name, port, login } of started)

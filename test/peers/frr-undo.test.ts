@@ -50,6 +50,7 @@ describe.skipIf(lacksRouters).each(RELEASES)("FRR %s", { timeout: 180_000 }, (re
 
   beforeAll(async () => {
     site = await startSite({
+      exactApprovals: true,
       skipsPauses: true,
       config: { profiles: [resolve("test/support/cli/few-patterns.yaml")] },
     });
@@ -170,7 +171,7 @@ router ospf
 
 describe.skipIf(lacksRouters || !FRR_RELEASES.includes("10"))("mgmtd of FRR 10", { timeout: 180_000 }, () => {
   test("a write that meets another user's lock is undone and names the lock, unless the lock is soon released", async () => {
-    const site = await startSite({ skipsPauses: true });
+    const site = await startSite({ exactApprovals: true, skipsPauses: true });
     onTestFinished(() => site.stop());
     const cli = commandLine(site);
     const router = await startFrr("10", "r1", ["zebra", "staticd", "bgpd"]);

@@ -35,7 +35,7 @@ const running = async (port: number): Promise<unknown> => valueIn((await pygnmi(
 describePeer("the pipeline over gNMI", ygotMissing ?? pygnmiMissing, () => {
   let site: Site;
   beforeAll(async () => {
-    site = await startSite();
+    site = await startSite({ exactApprovals: true });
     await writeFile(join(site.folder, "ca.pem"), TLS.ca);
   });
   afterAll(() => site.stop());

@@ -114,7 +114,7 @@ describeNetconfd("the pipeline on netconfd", () => {
   // For each test, and each try of it: netconfd sometimes leaves a request unanswered on a busy machine, with a commit pending.
   beforeEach(async () => {
     ({ peer, other } = await startPeer());
-    site = await startSite();
+    site = await startSite({ exactApprovals: true });
   });
   afterEach(async () => {
     await site.stop();

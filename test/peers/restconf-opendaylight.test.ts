@@ -64,7 +64,7 @@ describePeer("RESTCONF on OpenDaylight", opendaylightMissing ?? curlMissing, () 
   describe("the pipeline", () => {
     let site: Site;
     beforeAll(async () => {
-      site = await startSite();
+      site = await startSite({ exactApprovals: true });
     });
     afterAll(() => site.stop());
 

@@ -9,7 +9,7 @@ import { runInProcess } from "../support/run-cli.ts";
 
 let site: Site;
 beforeAll(async () => {
-  site = await startSite();
+  site = await startSite({ exactApprovals: true });
 });
 afterAll(() => site.stop());
 

@@ -74,7 +74,7 @@ async function expectHeld({ plan }: { readonly plan: string }): Promise<void> {
   });
   expect(await site.refusal(site.api.post(`/plans/${plan}/apply`, {}))).toMatchObject({ code: "outside-window" });
   expect(writesTo(device)).toEqual([]);
-  await site.api.post(`/plans/${plan}/withdraw`, {});
+  await site.api.post(`/plans/${plan}/cancel`, {});
 }
 
 test.for([

@@ -87,8 +87,8 @@ test("an all-or-nothing plan needs a common window within its approval", async (
   await site.moveTo("2031-01-12T23:00Z");
   await site.moveTo("2031-01-13T12:00Z");
   await waitsFor(one, "from Sun 19 Jan 2031 22:00 UTC");
-  await site.api.post(`/plans/${one.plan}/withdraw`, {});
-  expect(await endOf(one)).toBe("withdrawn");
+  await site.api.post(`/plans/${one.plan}/cancel`, {});
+  expect(await endOf(one)).toBe("cancelled");
 });
 
 test("a per-device plan writes each device in its own window, and its canary first", async () => {
@@ -209,7 +209,7 @@ test("a drift plan waits, other plans warn of spoiling it, and accepting drift d
   expect((await site.approve(enforce)).state).toBe("held");
   const other = await site.plan((await change(["drifted"])).plan);
   expect(other.cautions?.join()).toContain(`plan ${enforce.plan} is scheduled for the window of calendar drifted`);
-  await site.api.post(`/plans/${enforce.plan}/withdraw`, {});
+  await site.api.post(`/plans/${enforce.plan}/cancel`, {});
   expect((await site.apply(await site.createPlan({ devices: ["drifted"], direction: "accept" }))).state).toBe(
     "applied",
   );
@@ -233,7 +233,7 @@ test("a calendar holds a change against other plans, until its plan ends or is l
   expect((await site.refusal(site.approve(second))).message).toContain(`plan ${refresh.plan} is scheduled`);
   await site.api.post(`/plans/${refresh.plan}/lift`, {});
   expect((await site.approve(second)).state).toBe("held");
-  await site.api.post(`/plans/${second.plan}/withdraw`, {});
+  await site.api.post(`/plans/${second.plan}/cancel`, {});
   await site.moveTo("2031-06-14T22:00Z");
   expect(await endOf(refresh)).toBe("applied");
 });

@@ -1,4 +1,4 @@
-/** An approval with --carry lasts while the change is the same: for a new plan, and for late devices. */
+/** An approval lasts while the change is the same: for a new plan, and for late devices. */
 import { WorkflowClient } from "@temporalio/client";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { fault, rejects } from "../faults/cell.ts";
@@ -6,6 +6,7 @@ import { DirectoryLab, ruled } from "../support/directory-lab.ts";
 import { eventually } from "../support/eventually.ts";
 import { addUsers } from "../support/forge/ci-site.ts";
 import { type Site, interfaceXml, mtuOn, startSite } from "../support/pipeline-site.ts";
+import { underExactPolicy } from "../support/exact-approvals.ts";
 
 let site: Site;
 beforeAll(async () => {
@@ -14,7 +15,7 @@ beforeAll(async () => {
 afterAll(() => site.stop());
 
 const MTU = "/interfaces/interface[name=eth0]/mtu";
-const SATURDAY = { at: "+96h", until: "+98h", carry: true };
+const SATURDAY = { at: "+96h", until: "+98h" };
 const DRIFT = interfaceXml("eth1", "<description>out of band</description>");
 const approve = ({ plan, digest }, terms = {}) => site.api.post(`/plans/${plan}/approve`, { digest, ...terms });
 const status = () => site.api.get("/status");
@@ -51,7 +52,7 @@ async function partial(names, terms = {}, ...options) {
   const { devices, lab, put } = await change(names, "--policy", "per-device", ...options);
   for (const device of devices.slice(1)) await device.setNetwork("unreachable");
   const plan = await put();
-  await approve(plan, { carry: true, ...terms });
+  await approve(plan, terms);
   await inState(plan, "partial");
   const comeBack = async (index) => {
     await devices[index].setNetwork("reachable");
@@ -60,10 +61,10 @@ async function partial(names, terms = {}, ...options) {
   return { devices, lab, plan, comeBack };
 }
 
-test("an ordinary approval stays with its plan, whose end is reported at once", async () => {
+test("an exact approval stays with its plan, whose end is reported at once", async () => {
   const { lab, put } = await change(["a"]);
   const held = await put();
-  await approve(held, { ...SATURDAY, carry: false });
+  await underExactPolicy(site, () => approve(held, SATURDAY));
   const other = await lab.apply("set", "a", "/system/contact", "noc");
   expect(other.text).toContain(`plan ${held.plan} is scheduled`);
   expect(await audited(lab, held, "plan.spoiled")).toContain(other.plan);
@@ -86,7 +87,8 @@ test("an unrelated change moves the approval to a new plan with the same window,
   expect((await lab.apply("set", "b", MTU, "1400")).text).toContain(`plan ${second.plan} is scheduled`);
   const third = await successor(second, "waiting");
   expect(await spoiled(third)).toMatch(/no longer apply: b: .*eth0 mtu: approved nothing -> 9000, now 1400 -> 9000$/u);
-  expect(await site.refusal(approve(third))).toMatchObject({ code: "held-change" });
+  await approve(third);
+  expect(await site.plan(third.plan)).toMatchObject({ state: "held", window });
   expect(mtuOn(devices[0])).toBe("1400");
 });
 
@@ -95,7 +97,7 @@ test("a rollout keeps its approval and its batches, whichever devices answer", a
   const batchesOf = async ({ digest }) => (await site.api.get(`/documents/${digest}`)).rollout.batches;
   await devices[1].setNetwork("unreachable");
   const first = await put();
-  await approve(first, { hold: "hold", carry: true });
+  await approve(first, { hold: "hold" });
   expect(await batchesOf(first)).toEqual([["p1"], ["p3", "p4"], ["p5"]]);
   await devices[1].setNetwork("reachable");
   await devices[2].setNetwork("unreachable");
@@ -148,7 +150,7 @@ test("a plan that is found stale at its start is made again, and leaves the drif
   const [device] = await site.imported(["c"]);
   const lab = new DirectoryLab(site, "c");
   const first = await lab.plan("set", "c", MTU, "9000");
-  await lab.tenure(0, "plan", "approve", first.plan, "--digest", first.digest, "--hold", "--carry");
+  await lab.tenure(0, "plan", "approve", first.plan, "--digest", first.digest, "--hold");
   device.edit(DRIFT);
   await site.api.post(`/plans/${first.plan}/apply`, {});
   await successor(first, "applied");
@@ -218,7 +220,7 @@ test("two attempts to reach a late device make one plan", async () => {
   const plan = await put();
   await devices[1].setNetwork("reachable");
   const submissions = planTwice(plan);
-  await approve(plan, { carry: true });
+  await approve(plan);
   await expectOneSuccessor(plan, await submissions, "applied");
   expect(mtuOn(devices[1])).toBe("9000");
 });
@@ -252,7 +254,7 @@ test("a device that changed unnoticed before a per-device plan started catches u
   const { devices, put } = await change(["g1", "g2"], "--policy", "per-device");
   const plan = await put();
   devices[1].edit(DRIFT);
-  await approve(plan, { carry: true });
+  await approve(plan);
   await inState(plan, "applied");
   expect(mtuOn(devices[1])).toBe("9000");
 });
@@ -264,11 +266,11 @@ test("nothing is owed after a cancel, a revert, a rejected write or an ordinary 
   const revert = await reverted.lab.plan("plan", "revert", reverted.plan.plan, "--policy", "per-device");
   await approve(revert);
   await inState(revert, "partial");
-  const ordinary = await partial(["j1", "j2"], { carry: false });
+  const ordinary = await underExactPolicy(site, () => partial(["j1", "j2"]));
   const { devices, put } = await change(["k1", "k2"], "--policy", "per-device");
   devices[1].setFaults([rejects("edit-config")]);
   const rejected = await put();
-  await approve(rejected, { carry: true });
+  await approve(rejected);
   await inState(rejected, "partial");
   for (const plan of [cancelled.plan, reverted.plan, ordinary.plan, rejected]) expect(await owedOf(plan)).toEqual([]);
 });
@@ -277,7 +279,7 @@ test("no device catches up after a cancel during the run", async () => {
   const running = await change(["m1", "m2"], "--policy", "per-device");
   const cancelled = await running.put();
   await running.devices[1].setNetwork("unreachable");
-  await approve(cancelled, { carry: true, waitForDevices: "1h" });
+  await approve(cancelled, { waitForDevices: "1h" });
   await eventually("the first device", async () => mtuOn(running.devices[0]));
   await site.api.post(`/plans/${cancelled.plan}/cancel`, {});
   await inState(cancelled, "partial");
@@ -320,7 +322,7 @@ test("signed approvals carry over, unless the approver has lost the role", async
     return plan;
   }
   const open = async () => (await json("alice", "status")).openPlans[0];
-  const first = await approved(MTU, "9000", "bob", "--hold", "--carry");
+  const first = await approved(MTU, "9000", "bob", "--hold");
   await approved("/system/contact", "one", "carol");
   await eventually("the new plan", async () => {
     const { follows, state } = (await open()) ?? {};

@@ -8,6 +8,7 @@ import { startCalendarSite, weekly } from "../support/calendar-site.ts";
 import { mtuOn, startSite, writesTo } from "../support/pipeline-site.ts";
 import { ETH0, UNDRAIN, drain, mtu, procedureLab } from "../support/procedure-lab.ts";
 import { runInProcess } from "../support/run-cli.ts";
+import { underExactPolicy } from "../support/exact-approvals.ts";
 
 const DAY_MS = 86_400_000;
 const idIn = (text) => /p-[a-z0-9]{8}/u.exec(text)[0];
@@ -88,7 +89,7 @@ describe("a team with users", () => {
 
   test("after an exact approval, a stale plan promises no successor", async () => {
     const first = await request(`set core ${ETH0}/mtu 1400`);
-    await as("reviewer1", `plan ${approvalIn(first)}`);
+    await underExactPolicy(site, () => as("reviewer1", approvalIn(first)));
     const other = approvalIn(await request("set core /system/contact ops"));
     await as("reviewer1", other);
     await as("reviewer2", other);
@@ -157,7 +158,7 @@ describe("in Berlin, from Tuesday 1 January 2030", () => {
     expect(Math.round((Date.parse(window.until) - Date.now()) / DAY_MS)).toBe(7);
   });
 
-  test("a requested window binds an ordinary approval, and no approver can leave it", async () => {
+  test("a requested window binds an approval, and no approver can leave it", async () => {
     const [device] = await site.imported(["h"]);
     const { plan, digest, requestedWindow } = JSON.parse(await planAt("h", "--at", "sat 22:00", "--json"));
     expect(requestedWindow).toEqual(SATURDAY);
@@ -268,7 +269,6 @@ test("under a policy for exact plans, a stale plan gets no successor", async () 
     const lab = procedureLab(site);
     await site.imported(["a"]);
     const first = await lab.ok(`set a ${ETH0}/mtu 9000`);
-    expect((await lab.tenure(`plan ${approvalIn(first)} --carry`)).text).toContain("only approvals of one exact plan");
     await lab.ok(approvalIn(await lab.ok("set a /system/contact noc")));
     expect(await lab.tenure(approvalIn(first))).toMatchObject({
       code: 4,

@@ -7,6 +7,7 @@ import { realFiles } from "../../graph/disk/files.ts";
 import { eventually } from "../support/eventually.ts";
 import { exampleModules, interfaceXml, mtuOn, startSite, writesTo } from "../support/pipeline-site.ts";
 import { ETH0, procedureLab, commandsOf } from "../support/procedure-lab.ts";
+import { underExactPolicy } from "../support/exact-approvals.ts";
 
 let site, lab;
 beforeAll(async () => {
@@ -23,7 +24,7 @@ async function pending(prefix) {
   const devices = await site.imported([`${prefix}1`, `${prefix}2`]);
   await devices[1].setNetwork("unreachable");
   const plan = await lab.plan(`set ${prefix}* ${ETH0}/mtu 9000 --policy per-device`);
-  await approve(plan, { carry: true });
+  await approve(plan);
   await site.planWhen(plan.plan, ({ state }) => state === "partial");
   return { plan, late: devices[1] };
 }
@@ -31,7 +32,7 @@ async function pending(prefix) {
 test("a change that is stale at its start stays in status until it is dismissed", async () => {
   const [device] = await site.imported(["a"]);
   const plan = await lab.plan(`set a ${ETH0}/mtu 9000`);
-  await approve(plan, { hold: "hold" });
+  await underExactPolicy(site, () => approve(plan, { hold: "hold" }));
   device.edit(interfaceXml("eth1", "<description>out of band</description>"));
   await site.api.post(`/plans/${plan.plan}/apply`, {});
   await statusWhen(plan, "needs-attention");
@@ -49,14 +50,14 @@ test("a change that is stale at its start stays in status until it is dismissed"
 test.each([
   ["f", false, true],
   ["g", true, false],
-])("the second approval for device %s in one window, with carry %s, warns: %s", async (name, carry, warns) => {
+])("the second approval for device %s in one window, lasting: %s, warns: %s", async (name, isLasting, warns) => {
   await site.imported([name]);
   const first = await lab.plan(`set ${name} ${ETH0}/mtu 9000`);
   const second = await lab.plan(`set ${name} /system/contact noc`);
-  const terms = { at: "+1h", until: "+2h", carry };
-  await approve(first, terms);
-  const { notice = "" } = await approve(second, terms);
-  expect(new RegExp(`plan ${first.plan} is also scheduled for ${name}, .* tenure approve`, "u").test(notice)).toBe(
+  const terms = { at: "+1h", until: "+2h" };
+  const approveBoth = async () => (await approve(first, terms)) && approve(second, terms);
+  const { notice = "" } = await (isLasting ? approveBoth() : underExactPolicy(site, approveBoth));
+  expect(new RegExp(`plan ${first.plan} is also scheduled for ${name}, .* approve them again`, "u").test(notice)).toBe(
     warns,
   );
 });

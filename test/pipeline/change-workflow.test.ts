@@ -53,7 +53,7 @@ test("a late device is a failed attempt inside a running workflow", async () => 
   const [, late] = await site.imported(["b1", "b2"]);
   await late.setNetwork("unreachable");
   const plan = await lab.plan(`set b* ${ETH0}/mtu 9000 --policy per-device --title jumbo`);
-  await approve(plan, { carry: true });
+  await approve(plan);
   expect(await details(plan, "Next attempt at")).toMatch(
     /jumbo[^]*pending[^]*Requested by operator1[^]*b2: .*The last attempt failed/u,
   );
@@ -67,7 +67,7 @@ test("a late device is a failed attempt inside a running workflow", async () => 
 });
 
 test.each([
-  ["in Tenure", ({ plan }) => lab.ok(`plan withdraw ${plan}`), "c"],
+  ["in Tenure", ({ plan }) => lab.ok(`plan cancel ${plan}`), "c"],
   ["in Temporal", (plan) => workflow(plan, (handle) => handle.cancel()), "d"],
 ])("a scheduled change that is cancelled %s is cancelled in both", async (_where, cancel, name) => {
   await site.imported([name]);
@@ -82,7 +82,7 @@ test.each([
 test("a change whose workflows are terminated does not start, and needs attention", async () => {
   await site.imported(["e"]);
   const plan = await lab.plan(`set e ${ETH0}/mtu 9000`);
-  await approve(plan, { at: "+1h", carry: true });
+  await approve(plan, { at: "+1h" });
   await details(plan, "scheduled");
   await temporal((client) => client.workflow.getHandle(workflowId.planAndApply(plan.plan)).terminate());
   await workflow(plan, (handle) => handle.terminate());

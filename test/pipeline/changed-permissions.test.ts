@@ -10,7 +10,7 @@ const PERMITTED = "--provider cli --provider-option writeUntested=true";
 let site, cli;
 
 beforeAll(async () => {
-  site = await startSite({ skipsPauses: true });
+  site = await startSite({ exactApprovals: true, skipsPauses: true });
   cli = commandLine(site);
 });
 afterAll(() => site.stop());

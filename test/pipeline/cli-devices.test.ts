@@ -41,7 +41,7 @@ beforeAll(async () => {
     writeFileSync(file, `kind: device-profile\nname: ${name}\nprovider: cli\nextends: cisco-ios-cli\n${field}\n`);
     return file;
   });
-  site = await startSite({ skipsPauses: true, config: { profiles } });
+  site = await startSite({ exactApprovals: true, skipsPauses: true, config: { profiles } });
   site.atEnd(() => rmSync(folder, { recursive: true }));
   cli = commandLine(site);
 });

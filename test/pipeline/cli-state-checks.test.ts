@@ -14,7 +14,7 @@ const DRAINED = [{ name: "drain", load: { text: CHANGE } }, UNDRAIN];
 
 let site, lab;
 beforeAll(async () => {
-  site = await startSite({ skipsPauses: true, transaction: { confirmWindow: 600 } });
+  site = await startSite({ exactApprovals: true, skipsPauses: true, transaction: { confirmWindow: 600 } });
   lab = procedureLab(site);
 });
 afterAll(() => site.stop());

@@ -8,7 +8,7 @@ import { type Site, mtuOn, mtuService, startSite } from "../support/pipeline-sit
 let site: Site;
 
 beforeAll(async () => {
-  site = await startSite({ transaction: { confirmWindow: 300, reserve: 60 } });
+  site = await startSite({ exactApprovals: true, transaction: { confirmWindow: 300, reserve: 60 } });
 });
 beforeEach(() => void vi.spyOn(workflowClock, "now").mockImplementation(Date.now));
 afterEach(() => {

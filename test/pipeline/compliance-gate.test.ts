@@ -10,7 +10,7 @@ import { SERVICE_LIMITS } from "../../services/limits.ts";
 
 let site: Site;
 beforeAll(async () => {
-  site = await startSite();
+  site = await startSite({ exactApprovals: true });
 });
 afterAll(() => site.stop());
 

@@ -24,7 +24,7 @@ const ALL_PROTOCOLS = { gnmi: {}, netconfTls: {}, restconf: {} };
 
 let site: Site;
 beforeAll(async () => {
-  site = await startSite();
+  site = await startSite({ exactApprovals: true });
 });
 afterAll(() => site.stop());
 

@@ -27,7 +27,7 @@ const tokens: Record<string, string> = {};
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "tenure-consent-"));
   await writeFile(join(folder, "approvals.yaml"), POLICY);
-  site = await startSite({ config: { approval: { policy: join(folder, "approvals.yaml") } } });
+  site = await startSite({ exactApprovals: true, config: { approval: { policy: join(folder, "approvals.yaml") } } });
   [r1, r2] = await site.imported(["r1", "r2", "r3"]);
   address = (await readApiAccess(site.folder))!.address;
   for (const name of ["admin1", "other1", "san1", "voice1"]) {

@@ -16,7 +16,7 @@ const example = (name: string): string => join(import.meta.dirname, "../../examp
 let site: Site;
 let devices: readonly Simulator[];
 beforeAll(async () => {
-  site = await startSite();
+  site = await startSite({ exactApprovals: true });
   devices = await site.imported(["r1", "r2", "r3"]);
 });
 afterAll(() => site.stop());

@@ -90,7 +90,7 @@ async function apply(plan) {
 
 beforeAll(async () => {
   const profiles = [writeProfile("growing", []), writeProfile("plain", [])];
-  site = await startSite({ skipsPauses: true, config: { profiles } });
+  site = await startSite({ exactApprovals: true, skipsPauses: true, config: { profiles } });
   site.atEnd(() => rmSync(folder, { recursive: true }));
   cli = commandLine(site);
   for (const prepare of preparations) await prepare();

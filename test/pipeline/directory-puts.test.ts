@@ -5,7 +5,7 @@ import { type Site, interfaceXml, mtuOn, mtuService, startSite } from "../suppor
 
 let site: Site;
 beforeAll(async () => {
-  site = await startSite({ engine: "in-process", skipsPauses: true });
+  site = await startSite({ exactApprovals: true, engine: "in-process", skipsPauses: true });
 });
 afterAll(() => site.stop());
 

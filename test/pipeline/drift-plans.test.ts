@@ -23,7 +23,7 @@ import { storedBytes } from "../support/stored-bytes.ts";
 
 let site: Site;
 beforeAll(async () => {
-  site = await startSite();
+  site = await startSite({ exactApprovals: true });
 });
 afterAll(() => site.stop());
 

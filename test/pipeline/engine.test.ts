@@ -7,7 +7,7 @@ import { runInProcess } from "../support/run-cli.ts";
 const jumbo = (targets: string[]): string => mtuService({ name: "jumbo", definition: "mtu", mtu: 9000, targets });
 
 async function started(): Promise<Site> {
-  const site = await startSite({ engine: "in-process", skipsPauses: true });
+  const site = await startSite({ exactApprovals: true, engine: "in-process", skipsPauses: true });
   onTestFinished(() => site.stop());
   return site;
 }

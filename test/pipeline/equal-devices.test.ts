@@ -10,7 +10,7 @@ let site;
 let cli;
 
 beforeAll(async () => {
-  site = await startSite({ skipsPauses: true });
+  site = await startSite({ exactApprovals: true, skipsPauses: true });
   cli = commandLine(site);
 });
 afterAll(() => site.stop());

@@ -148,7 +148,7 @@ test("a plan's files have the expected configuration, without secrets", async ()
   const text = readFileSync(join(folder, "sw1.cfg"), "utf8");
   for (const line of ["logging host 192.0.2.14", "ntp server 192.0.2.1"]) expect(text).toContain(line);
   expect(text).not.toContain("-word");
-  await cli.ok(`plan withdraw ${plan}`);
+  await cli.ok(`plan cancel ${plan}`);
 });
 
 test("guessed secrets wait for acceptance, an unread device is reported, and files follow the inventory", async () => {
@@ -244,7 +244,7 @@ test("values that only look like secrets stay out of the files", async () => {
     expect(file).toMatch(/# Omitted: \S+peer [^]*place/u);
     expect(file).not.toContain("sesame");
   }
-  await cli.ok(`plan withdraw ${plan}`);
+  await cli.ok(`plan cancel ${plan}`);
 });
 
 /** Returns a device's masked file, its file with secrets, and what its modules read of a text. */

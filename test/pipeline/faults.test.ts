@@ -22,7 +22,10 @@ let site: Site;
 /** Gives a device up after 8 seconds. */
 let impatient: Site;
 beforeAll(async () => {
-  [site, impatient] = await Promise.all([startSite(), startSite({ transaction: { confirmWindow: 10, reserve: 2 } })]);
+  [site, impatient] = await Promise.all([
+    startSite({ exactApprovals: true }),
+    startSite({ exactApprovals: true, transaction: { confirmWindow: 10, reserve: 2 } }),
+  ]);
 });
 afterAll(async () => {
   await Promise.all([site.stop(), impatient.stop()]);

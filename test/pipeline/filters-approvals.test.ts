@@ -23,7 +23,7 @@ await cli.add("r1", shell.port, login, "--provider cli --provider-option writeUn
 
 test("a plan without an effect on filters loses its approval when it gains one", async () => {
   const joining = await cli.plan("load r1 @", "router bgp 64500\n neighbor 192.0.2.9 peer group ISP\n");
-  await cli.ok(`plan approve ${joining.plan} --digest ${joining.digest} --hold --carry`);
+  await cli.ok(`plan approve ${joining.plan} --digest ${joining.digest} --hold`);
   await cli.apply("load r1 @", "router bgp 64500\n neighbor ISP route-map PREFER in\n");
   const outcome = await eventually("the decision on the new plan", async () => {
     const next = (await site.api.get("/plans")).find(({ follows }) => follows === joining.plan);

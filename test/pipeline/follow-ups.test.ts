@@ -19,7 +19,7 @@ import { type CliOutcome, runInProcess } from "../support/run-cli.ts";
 
 let site: Site;
 beforeAll(async () => {
-  site = await startSite({ config: { transaction: { confirmWindow: 120, maxDevices: 2 } } });
+  site = await startSite({ exactApprovals: true, config: { transaction: { confirmWindow: 120, maxDevices: 2 } } });
 });
 afterAll(() => site.stop());
 
@@ -134,7 +134,7 @@ test.concurrent("cases 158, 159: a plan overtaken by another says so, unless it 
   await site.apply(first);
 
   const { out } = await tenure("plan", "show", doomed.plan);
-  expect(out).toContain(`Since planning: plan ${first.plan} changed c1`);
+  expect(out).toContain(`will be refused: plan ${first.plan} changed c1`);
   expect(out).not.toContain("plan approve");
   expect((await tenure("plan", "list")).out).toMatch(new RegExp(`${doomed.plan} +waiting \\(stale\\)`, "u"));
   const refused = await approve(doomed);
@@ -230,6 +230,6 @@ test.concurrent("management access on a direct device is changed only with an ex
   expect((await tenure("plan", "show", plan.plan, "--full")).out).toContain("netconf, commit class direct");
   expect(out).toContain("Warning: h1: no automatic rollback");
   expect((await approve(plan, "--at", "+2h", "--until", "+3h")).out).toContain(
-    "held, waiting for the maintenance window from",
+    "is scheduled: it waits for the maintenance window from",
   );
 });

@@ -73,7 +73,7 @@ test("a freeze is reviewed and shown, an admin lets one change pass, and its end
   expect((await approve(weekend)).text).toContain(`tenure plan refresh ${weekend.plan} --at TIME, or change the`);
   const moved = await json(`plan refresh ${weekend.plan} --at 2060-01-12T05:00`);
   expect(moved.schedule).toMatchObject([{ from: "2060-01-12T05:00:00.000Z", until: "2060-01-12T08:00:00.000Z" }]);
-  await as("author", `plan withdraw ${moved.plan}`);
+  await as("author", `plan cancel ${moved.plan}`);
 
   const urgent = await change("ams1", 1400);
   const ordinary = await change("ams2", 1300);

@@ -30,7 +30,7 @@ beforeAll(async () => {
     throw Object.assign(new Error("ENOSPC: no space left on device, write"), { code: "ENOSPC" });
   });
   syncBuiltinESMExports();
-  site = await startSite({ transaction: { confirmWindow: 300, reserve: 60 } });
+  site = await startSite({ exactApprovals: true, transaction: { confirmWindow: 300, reserve: 60 } });
 });
 afterEach(() => {
   freeMib = PLENTY;

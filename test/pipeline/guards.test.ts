@@ -31,7 +31,7 @@ const file = (name: string, text: string): string => {
   return join(folder, name);
 };
 beforeAll(async () => {
-  site = await startSite({ config: { approval: { policy: file("approvals.yaml", POLICY) } } });
+  site = await startSite({ exactApprovals: true, config: { approval: { policy: file("approvals.yaml", POLICY) } } });
 });
 afterAll(async () => {
   await site.stop();

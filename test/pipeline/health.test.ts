@@ -16,7 +16,7 @@ import { type CliOutcome, runInProcess } from "../support/run-cli.ts";
 
 let site: Site;
 beforeAll(async () => {
-  site = await startSite({ transaction: { confirmWindow: 600 } });
+  site = await startSite({ exactApprovals: true, transaction: { confirmWindow: 600 } });
 });
 afterAll(() => site.stop());
 

@@ -8,7 +8,7 @@ import { type Site, interfaceXml, mtuOn, startSite } from "../support/pipeline-s
 
 let site: Site;
 beforeAll(async () => {
-  site = await startSite({ skipsPauses: true });
+  site = await startSite({ exactApprovals: true, skipsPauses: true });
 });
 afterAll(() => site.stop());
 
@@ -69,27 +69,26 @@ test("the retry of a plan that was approved earlier does not send it", async () 
   expect(mtuOn(device)).toBe("9000");
 });
 
-test("a refresh needs a condition of its own, which replaces the earlier one", async () => {
+test("a refresh cannot drop its window, but another condition replaces it", async () => {
   const { device, lab } = await directory("d");
   const held = await lab.plan("set", "d", MTU, "9000");
   await approve(held, SATURDAY);
   const refreshed = await lab.plan("plan", "refresh", held.plan);
   await site.waitForPlan(held.plan);
-  await expectHeldBy(held, refreshed);
   expect(await site.refusal(approve(refreshed, { until: "+1h" }))).toMatchObject({ code: "held-change" });
   await approve(refreshed, HOLD);
   await lab.tenure(0, "plan", "apply", refreshed.plan);
   expect(mtuOn(device)).toBe("9000");
 });
 
-test("withdrawing the plan ends the hold, unless a directory still has the change", async () => {
+test("cancelling the plan ends the hold, unless a directory still has the change", async () => {
   const { lab, put } = await directory("e");
   const edit = await lab.plan("set", "e", MTU, "9000");
   await approve(edit, SATURDAY);
-  await lab.tenure(0, "plan", "withdraw", edit.plan);
+  await lab.tenure(0, "plan", "cancel", edit.plan);
   const held = await put();
   await approve(held, SATURDAY);
-  await lab.tenure(0, "plan", "withdraw", held.plan);
+  await lab.tenure(0, "plan", "cancel", held.plan);
   const later = await put();
   await expectHeldBy(held, later);
   skipHours(97);
@@ -141,7 +140,7 @@ test("an older partial plan that finishes does not count as sending a later held
   await lab.write("one.yaml", ...ruled("o", ["o1"], [{ path: MTU, value: 9000 }]));
   const held = await lab.plan("service", "put", lab.path);
   await approve(held, HOLD);
-  await lab.tenure(0, "plan", "withdraw", held.plan);
+  await lab.tenure(0, "plan", "cancel", held.plan);
   await lab.tenure(0, "plan", "retry", partial.plan);
   expect((await site.waitForPlan(partial.plan)).state).toBe("applied");
   await expectHeldBy(held, await lab.plan("service", "put", lab.path));
@@ -199,7 +198,7 @@ test("a prune neither ends a hold nor brings back one whose change was sent", as
   const { lab, put } = await directory("p");
   const held = await put();
   await approve(held, HOLD);
-  await lab.tenure(0, "plan", "withdraw", held.plan);
+  await lab.tenure(0, "plan", "cancel", held.plan);
   const later = await put();
 
   const [, failing] = await site.imported(["q1", "q2"]);

@@ -157,18 +157,18 @@ test("unrelated merges pass held commits, which run in their own windows after a
   expect(await opened.merge()).toMatchObject({ notes: [], outcome: { state: "applied", operations: 1 } });
 });
 
-test("the change of a withdrawn plan is listed apart, and no earlier review covers it", async () => {
+test("the change of a cancelled plan is listed apart, and no earlier review covers it", async () => {
   const { r1, json, open, submit, planOf, moveTo, hasOrigin } = await lab("after-merge", "gitlab");
   const held = await submit(mtu("uplink", 9000), windowAt(3));
   const second = await submit(mtu("second", 2000, "eth0", ["r2"]), windowAt(2));
   await submit(mtu("other", 2000, "eth1", ["r2"]));
   const pull = await open(mtu("third", 3000, "eth1"));
-  await json("bob", "plan", "withdraw", held.plan);
+  await json("bob", "plan", "cancel", held.plan);
   await pull.shows("plan", "pending", "is no longer scheduled");
   await planOf(second, "held");
   await moveTo(2);
   await planOf(second, "applied");
-  await hasOrigin({ state: "behind", unapplied: [{ ...commitOf(held), state: "withdrawn" }] });
+  await hasOrigin({ state: "behind", unapplied: [{ ...commitOf(held), state: "cancelled" }] });
 
   const merged = await pull.merge();
   expect(merged.outcome.state).toBe("waiting");
@@ -286,10 +286,10 @@ test("a pull request that needs the held change waits, and one that reverts it e
   expect(mtuOn(r1)).toBe("2000");
 });
 
-test("a pull request that alters a withdrawn commit fails before its merge, until the hold is lifted", async () => {
+test("a pull request that alters a cancelled commit fails before its merge, until the hold is lifted", async () => {
   const { r1, json, open, submit } = await lab();
   const held = await submit(mtu("uplink", 9000), windowAt(3));
-  await json("bob", "plan", "withdraw", held.plan);
+  await json("bob", "plan", "cancel", held.plan);
   const correction = await open(mtu("uplink", 9100));
   await correction.shows("plan", "failure", `plan ${held.plan}`);
   await json("bob", "plan", "lift", held.plan);

@@ -10,7 +10,7 @@ import { LOGIN, type Site, failureOf, mtuOn, mtuService, startSite } from "../su
 
 let site: Site;
 beforeAll(async () => {
-  site = await startSite({ skipsPauses: true });
+  site = await startSite({ exactApprovals: true, skipsPauses: true });
 });
 afterAll(() => site.stop());
 
@@ -276,7 +276,7 @@ test("a Git revert supersedes the held plan of a new file, and ends its hold", a
   await putDirectory(4, [2000]);
   expect(await detail()).toContain("is superseded");
   const listed = await commandLine(site).ok("status");
-  expect(listed).toMatch(new RegExp(`${held.plan} +superseded .* tenure plan withdraw ${held.plan}`, "u"));
+  expect(listed).toMatch(new RegExp(`${held.plan} +superseded .* tenure plan cancel ${held.plan}`, "u"));
   expect((await site.apply(await putDirectory(5, [2000, 3000]))).state).toBe("applied");
 });
 
@@ -291,8 +291,8 @@ test("a reverted file that cannot stop its held plan is refused", async () => {
   await approve(held, SATURDAY);
   expect(await putFile()).not.toContain("differs from these files");
   await write(9000);
-  expect(await putFile(1)).toMatch(new RegExp(`maintenance window from.*plan withdraw ${held.plan}`, "u"));
-  await lab.tenure(0, "plan", "withdraw", held.plan);
+  expect(await putFile(1)).toMatch(new RegExp(`maintenance window from.*plan cancel ${held.plan}`, "u"));
+  await lab.tenure(0, "plan", "cancel", held.plan);
   expect(await putFile()).toContain("No changes");
 });
 
@@ -341,7 +341,7 @@ test("a correcting file or commit names the scheduled plan", async () => {
   const { putDirectory, putSecond } = await repository("corrected");
   const held = await putDirectory(1, [2000, 9000]);
   await approve(held, SATURDAY);
-  expect(await shown(await site.planOf(await putSecond(2, 7000)))).toContain(`tenure plan withdraw ${held.plan}`);
+  expect(await shown(await site.planOf(await putSecond(2, 7000)))).toContain(`tenure plan cancel ${held.plan}`);
   const correction = await shown(await putDirectory(3, [2000, 8000]));
   expect(correction).toContain(`supersedes plan ${held.plan}, which was approved for the maintenance window from`);
 });
@@ -435,7 +435,7 @@ test("a Git revert ends the hold, but a commit that only omits the operations do
   const removal = await putDirectory(4, [9000]);
   await approve(removal, SATURDAY);
   expect((await putDirectory(5, [9000], false)).state).toBe("applied");
-  await site.api.post(`/plans/${removal.plan}/withdraw`, {});
+  await site.api.post(`/plans/${removal.plan}/cancel`, {});
   await site.waitForPlan(removal.plan);
   await expectHeldBy(removal, await putDirectory(6, [9000]));
 });

@@ -49,7 +49,7 @@ test("a late device catches up after a prune", async () => {
   await cli.write("one.yaml", ...ruled("mtu-e", ["e1", "e2"], [{ path: `${ETH0}/mtu`, value: 9000 }]));
   await late.setNetwork("unreachable");
   const { plan, digest } = await cli.plan("service", "put", cli.path, "--policy", "per-device");
-  await site.api.post(`/plans/${plan}/approve`, { digest, carry: true });
+  await site.api.post(`/plans/${plan}/approve`, { digest });
   await site.planWhen(plan, ({ state }) => state === "partial");
   expect(await keptFor()).toEqual([plan]);
   await late.setNetwork("reachable");

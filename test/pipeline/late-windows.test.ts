@@ -24,7 +24,7 @@ function put(name, targets, rules, options = {}) {
   return site.put(documents.join("\n---\n"), options);
 }
 
-const approve = ({ plan, digest }) => site.api.post(`/plans/${plan}/approve`, { digest, carry: true });
+const approve = ({ plan, digest }) => site.api.post(`/plans/${plan}/approve`, { digest, until: "2099-12-01T00:00Z" });
 const inState = ({ plan }, wanted) =>
   eventually(`${plan} to be ${wanted}`, async () => (await site.plan(plan)).state === wanted || undefined, SLOWLY);
 
@@ -122,11 +122,10 @@ test("the late devices of a plan that missed its window wait for its retry", asy
   await inState(plan, "applied");
 });
 
-test("in a freeze each late device needs an exception of its own, and a refresh withdraws their plans", async () => {
+test("the exception of one late device covers no other, and a refresh withdraws their plans", async () => {
   const { devices, plan } = await partial(["d1", "d2", "d3"], { calendar: FREEZE });
   await comeBack(devices[1]);
   const first = await successor(plan, "held");
-  expect((await site.refusal(site.except(plan))).remedy).toContain(`needs its own exception: ${first.plan}`);
   await site.except(first);
   await inState(first, "applied");
   await comeBack(devices[2]);
@@ -143,7 +142,7 @@ test("a device with unrelated drift owes nothing once a refresh has reached it",
   device.edit(DRIFT);
   const plan = await put("m1", ["m1", "m2"], [MTU], { policy: "per-device" });
   await device.setNetwork("unreachable");
-  await site.api.post(`/plans/${plan.plan}/approve`, { digest: plan.digest, carry: true, until: "+1h" });
+  await site.api.post(`/plans/${plan.plan}/approve`, { digest: plan.digest, until: "+1h" });
   await inState(plan, "partial");
   await site.moveTo(new Date(Date.now() + 2 * 3_600_000).toISOString());
   await owes("m2", "the approval expired");
@@ -156,21 +155,16 @@ test("a device with unrelated drift owes nothing once a refresh has reached it",
   expect(JSON.stringify(await site.status())).not.toContain(plan.plan);
 });
 
-test("an approval carries over in a freeze, and an exception does not", async () => {
+test("an exception passes to a new plan with the approval, and keeps its end", async () => {
   const [device] = await site.imported(["e"]);
   await site.putCalendar("e", FREEZE);
   const first = await put("e", ["e"], [MTU]);
   await approve(first);
   device.edit(DRIFT);
   await site.except(first);
-  const second = await successor(first, "held");
-  expect(second.cautions?.join()).toContain(
-    `the exception of plan ${first.plan} from calendar e does not cover this plan`,
-  );
-  expect((await site.refusal(site.except(first))).remedy).toContain(`tenure plan except ${second.plan}`);
-  expect(mtuOn(device)).toBeUndefined();
-  await site.except(second);
-  await inState(second, "applied");
+  const { exceptions } = await site.plan(first.plan);
+  expect(await successor(first, "applied")).toMatchObject({ exceptions });
+  expect(mtuOn(device)).toBe("9000");
 });
 
 test("a carried approval keeps the window of its calendar, and does not move to a later one", async () => {
@@ -266,7 +260,7 @@ async function partialInWindow(names, day) {
   for (const device of devices) await device.setNetwork("unreachable");
   const rollout = { canary: [names[0]], batchWait: "1h" };
   const plan = await put(names[0], names, [MTU], { policy: "per-device", rollout });
-  await decide(plan, { carry: true, at: `${day}T10:00Z`, until: `${day}T10:30Z` });
+  await decide(plan, { at: `${day}T10:00Z`, until: `${day}T10:30Z` });
   await inState(plan, "partial");
   return { devices, plan };
 }
@@ -311,7 +305,7 @@ test("a refresh of the partial plan takes a calendar's next window after a faile
   await site.putCalendar("p2", weekly("sat"));
   await device.setNetwork("unreachable");
   const plan = await put("p", ["p1", "p2"], [MTU], { policy: "per-device" });
-  await decide(plan, { carry: true, at: "2030-09-02T10:00Z", until: "2030-09-08T12:00Z" });
+  await decide(plan, { at: "2030-09-02T10:00Z", until: "2030-09-08T12:00Z" });
   await inState(plan, "partial");
   await comeBack(device);
   const late = await successor(plan, "held");

@@ -7,7 +7,7 @@ import { type Site, interfaceXml, mtuOn, startSite } from "../support/pipeline-s
 
 let site: Site;
 beforeAll(async () => {
-  site = await startSite({ engine: "in-process", skipsPauses: true });
+  site = await startSite({ exactApprovals: true, engine: "in-process", skipsPauses: true });
 });
 afterAll(() => site.stop());
 

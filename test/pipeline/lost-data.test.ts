@@ -130,7 +130,7 @@ test("a restore accepts its loss, and the open plans end by themselves", async (
     restoreBackup({ from, dataFolder: site.folder, files: realFiles, clock: () => new Date(), actor: "admin1" }),
   );
 
-  expect(await tenure(`plan withdraw ${waiting.plan}`)).toMatchObject({ code: 0 });
+  expect(await tenure(`plan cancel ${waiting.plan}`)).toMatchObject({ code: 0 });
   const ended = await site.waitForPlan(applying.plan);
   expect([ended.state, outcomesOf(ended)]).toEqual(["partial", { r1: "applied" }]);
   expect(await syncs()).toEqual(["drift", "unchecked", "unchecked"]);

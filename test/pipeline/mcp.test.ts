@@ -42,7 +42,7 @@ test("a proposal can ask for a window", async () => {
   const { data } = await propose(change, { at: "+2h", until: "+3h" });
   const { at, until } = (await site.plan(data.plan)).requestedWindow;
   expect(Math.round((Date.parse(until) - Date.parse(at)) / 60_000)).toBe(60);
-  await cli("plan", "withdraw", data.plan);
+  await cli("plan", "cancel", data.plan);
 });
 
 test("a proposal waits for a person, and is marked wherever it appears", async () => {

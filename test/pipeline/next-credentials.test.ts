@@ -36,7 +36,7 @@ beforeAll(async () => {
   );
   next = reference("next", "new-word", "new-enable");
   wrong = reference("wrong", "new-word", "mistyped");
-  site = await startSite({ skipsPauses: true, config: { profiles } });
+  site = await startSite({ exactApprovals: true, skipsPauses: true, config: { profiles } });
   cli = commandLine(site);
 });
 afterAll(async () => {

@@ -15,7 +15,7 @@ import { runInProcess } from "../support/run-cli.ts";
 const GUIDE = readFileSync(new URL("../../docs/guides/api-and-agents.md", import.meta.url), "utf8");
 const RECIPE = parse(/## Get notifications in a chat.*?```yaml\n(.*?)```/su.exec(GUIDE)[1]);
 const FORMATS = ["slack", "mattermost", "teams"];
-const SATURDAY = { at: "+96h", until: "+98h", carry: true };
+const SATURDAY = { at: "+96h", until: "+98h" };
 const POLICY = {
   kind: "approval-policy",
   name: "team",
@@ -110,7 +110,7 @@ test("a chat is asked once for a change that is planned again between its two ap
 test("a device that was down catches up without a request", async () => {
   const down = ([, device]) => device.setNetwork("unreachable");
   const { devices, plan } = await jumbo(["c1", "c2"], { policy: "per-device" }, down);
-  await approve(plan, { carry: true });
+  await approve(plan);
   const { text } = await event(plan, "plan.failed");
   expect(text).toMatch(/is pending, and Tenure keeps trying: Jumbo frames, c1, c2, CHG-1\. Cause: c2: /u);
   await devices[1].setNetwork("reachable");
@@ -126,7 +126,7 @@ test("a device that was down catches up without a request", async () => {
 test("a pending change that a later revision replaces is announced with that revision", async () => {
   const down = ([, device]) => device.setNetwork("unreachable");
   const { plan } = await jumbo(["x1", "x2"], { policy: "per-device" }, down);
-  await approve(plan, { carry: true });
+  await approve(plan);
   await event(plan, "plan.failed");
   const announced = join(site.folder, "access", "announced.jsonl");
   await eventually(
@@ -143,7 +143,7 @@ test("a pending change that a later revision replaces is announced with that rev
 test("a device that returns with another value asks for approval", async () => {
   const down = ([, device]) => device.setNetwork("unreachable");
   const { devices, plan } = await jumbo(["d1", "d2"], { policy: "per-device" }, down);
-  await approve(plan, { carry: true });
+  await approve(plan);
   await event(plan, "plan.failed");
   devices[1].edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
   await devices[1].setNetwork("reachable");

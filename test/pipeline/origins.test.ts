@@ -39,7 +39,7 @@ beforeAll(async () => {
   ];
   receiver = await startReceiver();
   const webhooks = [{ ...receiver.settings, events: ["origin.changed"] }];
-  site = await startSite({ actor: "ci", config: { repositories, webhooks } });
+  site = await startSite({ exactApprovals: true, actor: "ci", config: { repositories, webhooks } });
   site.atEnd(receiver.stop);
   for (const forge of Object.values(forges)) site.atEnd(() => forge.close());
   cli = new DirectoryLab(site, "plain");

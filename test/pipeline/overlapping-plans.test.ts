@@ -6,7 +6,7 @@ import { runInProcess } from "../support/run-cli.ts";
 
 let site;
 beforeAll(async () => {
-  site = await startSite();
+  site = await startSite({ exactApprovals: true });
 });
 afterAll(() => site.stop());
 

@@ -66,7 +66,7 @@ test("the plan of a late device repeats no old read, and names the change of a l
   await late.setNetwork("unreachable");
   const plan = await lab.plan("service", "put", lab.path, "--policy", "per-device");
   expect(plan.text).toContain("differed at the last read");
-  const result = await lab.tenure(1, "plan", "approve", plan.plan, "--digest", plan.digest, "--carry");
+  const result = await lab.tenure(5, "plan", "approve", plan.plan, "--digest", plan.digest);
   expect(result).toContain("No retry is needed for c2: Tenure keeps trying");
 
   // Another old value makes the late device wait for a person.

@@ -26,7 +26,7 @@ const LONG_SHELLS = [
 let site, cli;
 
 beforeAll(async () => {
-  site = await startSite();
+  site = await startSite({ exactApprovals: true });
   cli = commandLine(site);
 });
 afterAll(() => site.stop());

@@ -87,9 +87,11 @@ test("a confirmation waits for a person, and reserves the device meanwhile", asy
     ["continue P --step 2", "continue P --back"],
   ]);
   const rival = await lab.plan("set wait /interfaces/interface[name=eth1]/mtu 1400 --policy per-device");
-  expect(await site.refusal(site.approve(rival))).toMatchObject({ code: "reserved" });
   const second = await lab.create({ steps: [mtu("wait", 1400)] });
-  expect(await site.refusal(site.approve(second))).toMatchObject({ code: "reserved" });
+  for (const each of [rival, second]) {
+    expect(await site.approve(each)).toMatchObject({ state: "held", waitsFor: expect.stringContaining("a procedure") });
+    await lab.ok(`plan cancel ${each.plan}`);
+  }
   expect(await lab.resume(plan)).toMatchObject({ state: "applied" });
   expect(historyOf(device)).toEqual(THERE_AND_BACK);
   expect(await site.refusal(lab.resume(plan))).toMatchObject({ code: "wrong-state" });

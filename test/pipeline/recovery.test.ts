@@ -11,7 +11,7 @@ import { runInProcess } from "../support/run-cli.ts";
 
 let site: Site;
 beforeAll(async () => {
-  site = await startSite({ transaction: { confirmWindow: 120, reserve: 2 } });
+  site = await startSite({ exactApprovals: true, transaction: { confirmWindow: 120, reserve: 2 } });
 });
 afterAll(() => site.stop());
 

@@ -87,7 +87,7 @@ test("a device that was down gets one row of the same change when it returns", a
   const [, late] = await site.imported(["c1", "c2"]);
   await late.setNetwork("unreachable");
   const plan = await lab.plan(`set c* ${ETH0}/mtu 9000 --policy per-device --title Jumbo --comment CHG-2`);
-  await approve(plan, { carry: true });
+  await approve(plan);
   await site.planWhen(plan.plan, ({ state }) => state === "partial");
   expect(await lab.ok("changes c2")).toMatch(/pending +c1, c2 +Jumbo +CHG-2 +operator1 +on c2/u);
   expect(brief(await rowsOf("c2"))).toEqual(["c2 not-applied"]);
@@ -107,9 +107,9 @@ test("a change that Tenure planned again has one row, and a conflict names its d
   const unrelated = await lab.plan("set h1 /system/contact noc");
   const rival = await lab.plan(`set h1 ${ETH0}/mtu 1400`);
   await site.apply(first);
-  await approve(unrelated, { change: true });
+  await approve(unrelated);
   await site.planWhen(unrelated.plan, ({ change }) => change.status === "applied");
-  await approve(rival, { change: true });
+  await approve(rival);
   await site.planWhen(rival.plan, ({ change }) => change.status === "needs-approval");
 
   expect(await rowsOf("h1")).toMatchObject([

@@ -14,7 +14,7 @@ import { ciSet } from "../support/resources/ci-sets.ts";
 
 let site, cli;
 beforeAll(async () => {
-  site = await startSite({ skipsPauses: true });
+  site = await startSite({ exactApprovals: true, skipsPauses: true });
   cli = commandLine(site);
 });
 afterAll(() => site.stop());

@@ -69,7 +69,7 @@ test("case 150: no command prints a comment or a device's value raw", async () =
   const { plan, digest, title } = JSON.parse(await output("set", "t1", mtuPath(), "9000", "--title", text, "--json"));
   expect(title).toBe(text);
   await run(["plan", "approve", plan, "--digest", digest, "--hold", "--comment", text]);
-  await run(["plan", "withdraw", plan, "--comment", text]);
+  await run(["plan", "cancel", plan, "--comment", text]);
   await expectEscaped("plan", "show", plan);
   await expectEscaped("plan", "show", plan, "--as", "markdown");
   await expectEscaped("plan", "list");

@@ -8,7 +8,7 @@ import { type Site, failureOf, mtuOn, mtuPath, mtuService, startSite, writesTo }
 
 let site: Site;
 beforeAll(async () => {
-  site = await startSite();
+  site = await startSite({ exactApprovals: true });
 });
 afterAll(() => site.stop());
 

@@ -15,7 +15,7 @@ const WITH_MTU = interfaceXml("eth1", "<type>ethernet</type><mtu>1234</mtu>");
 let site: Site;
 let devices: readonly Simulator[];
 beforeAll(async () => {
-  site = await startSite();
+  site = await startSite({ exactApprovals: true });
   devices = await site.imported(NAMES);
 });
 afterAll(() => site.stop());

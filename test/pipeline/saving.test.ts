@@ -292,7 +292,7 @@ describe("drift", () => {
     const first = await jumbo("unseen");
     drift(device, "trial");
     const { plan } = await json("plan", "refresh", first.plan);
-    await site.api.post(`/plans/${plan}/approve`, { digest: first.digest, change: true });
+    await site.api.post(`/plans/${plan}/approve`, { digest: first.digest });
     await settled({ plan }, "needs-attention");
     expect(device.configXml("running")).toContain("9000");
     expect(device.configXml("startup")).not.toContain("trial");
@@ -310,7 +310,7 @@ describe("drift", () => {
     const first = await json("set", "boxed", "/box:box/place", "attic");
     device.edit(ranked(3));
     const { plan } = await json("plan", "refresh", first.plan);
-    await site.api.post(`/plans/${plan}/approve`, { digest: first.digest, change: true });
+    await site.api.post(`/plans/${plan}/approve`, { digest: first.digest });
     await settled({ plan }, "needs-attention");
     expect(device.configXml("running")).toContain("attic");
     expect(device.configXml("startup")).toContain("<rank>1</rank>");

@@ -50,7 +50,7 @@ test("a sync plans a service whose definition is newer too, or whose variable wa
   expect(mtuOn(device)).toBe("1300");
 });
 
-test("a later sync does not send the change of a held sync that was withdrawn", async () => {
+test("a later sync does not send the change of a held sync that was cancelled", async () => {
   const rules = [
     { path: "/system/contact", value: "${vars.contact}" },
     { path: "/vlans/vlan[id=10]/name", value: "${vars.room}" },
@@ -67,7 +67,7 @@ test("a later sync does not send the change of a held sync that was withdrawn", 
   await site.api.post(`/plans/${held.plan}/approve`, { digest: held.digest, hold: "hold" });
   expect(await planned({ contact: "lab", room: "b" })).toMatchObject({ plan: held.plan, state: "held" });
 
-  await site.api.post(`/plans/${held.plan}/withdraw`, {});
+  await site.api.post(`/plans/${held.plan}/cancel`, {});
   await site.waitForPlan(held.plan);
   const { plan, digest } = await planned({ contact: "lab", room: "b" });
   expect(await site.refusal(site.api.post(`/plans/${plan}/approve`, { digest }))).toMatchObject({

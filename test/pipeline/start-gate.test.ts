@@ -5,6 +5,7 @@ import { eventually } from "../support/eventually.ts";
 import { mtuOn, startSite } from "../support/pipeline-site.ts";
 import { CONFIRM, ETH0, UNDRAIN, drain, portOf, procedureLab } from "../support/procedure-lab.ts";
 import { shiftClock } from "../support/shifted-clock.ts";
+import { underExactPolicy } from "../support/exact-approvals.ts";
 
 let site, lab;
 let devices = 0;
@@ -99,7 +100,8 @@ test.each(CELLS.filter(([code, start]) => !hasPrecedence(code, start)))(
     const { name } = device;
     // The first run of a per-device plan would change desired state.
     const plan = await setMtu(name, start === "retry" ? "all-or-nothing" : "per-device");
-    expect(await STARTS[start](plan, () => OBSTACLES[code](name), device)).toBe(code);
+    const stop = await underExactPolicy(site, () => STARTS[start](plan, () => OBSTACLES[code](name), device));
+    expect(stop).toBe(code);
     expect([mtuOn(device), (await site.goal(name)).includes("9000")]).toEqual([undefined, false]);
   },
 );
@@ -107,7 +109,7 @@ test.each(CELLS.filter(([code, start]) => !hasPrecedence(code, start)))(
 test("a plan that a reservation aborted at its time can be retried afterwards", async () => {
   const device = await newDevice();
   const plan = await setMtu(device.name);
-  await approve(plan, { at: "+1h" });
+  await underExactPolicy(site, () => approve(plan, { at: "+1h" }));
   const procedure = await lab.untilPause({ steps: [CONFIRM, { wait: "1s" }, drain(device.name), UNDRAIN] });
   expect(await later(1.5, () => site.waitForPlan(plan.plan))).toMatchObject({ state: "aborted" });
   await lab.cancel(procedure);
@@ -122,7 +124,7 @@ test("a lasting approval waits for the end of a reservation", async () => {
   const device = await newDevice();
   const end = await OBSTACLES.reserved(device.name);
   const plan = await setMtu(device.name);
-  const answer = await approve(plan, { carry: true });
+  const answer = await approve(plan);
   expect(answer).toMatchObject({ state: "held", waitsFor: expect.stringContaining("the end of a procedure") });
   expect(await site.goal(device.name)).not.toContain("9000");
   expect(await end()).toMatchObject({ state: "applied" });
@@ -130,12 +132,12 @@ test("a lasting approval waits for the end of a reservation", async () => {
   expect(portOf(device)).toBe("- 9000");
 });
 
-test("a lasting approval waits for the end of a pause, and an ordinary one aborts", async () => {
+test("a lasting approval waits for the end of a pause, and an exact one aborts", async () => {
   const [lasting, ordinary] = [await newDevice(), await newDevice()];
   const plans = [await setMtu(lasting.name, "all-or-nothing"), await setMtu(ordinary.name, "all-or-nothing")];
   for (const { name } of [lasting, ordinary]) await lab.ok(`device pause ${name}`);
-  expect(await approve(plans[0], { carry: true })).toMatchObject({ state: "held" });
-  expect(await site.apply(plans[1])).toMatchObject({ state: "aborted" });
+  expect(await approve(plans[0])).toMatchObject({ state: "held" });
+  expect(await underExactPolicy(site, () => site.apply(plans[1]))).toMatchObject({ state: "aborted" });
   await lab.ok(`device resume ${lasting.name}`);
   await statusWhen(plans[0], "applied");
 });
@@ -148,7 +150,7 @@ test.each([
   const obstacle = await obstruct(late.name);
   await late.setNetwork("unreachable");
   const plan = await setMtu(both);
-  await approve(plan, { carry: true });
+  await approve(plan);
   await statusWhen(plan, "pending");
   await late.setNetwork("reachable");
   const owed = await eventually("the device", async () =>
@@ -165,7 +167,7 @@ test("the desired state of an unread device does not change under a procedure th
   const procedure = await lab.untilPause({ steps: [drain(drained.name), CONFIRM, UNDRAIN] });
   await drained.setNetwork("unreachable");
   const rival = await lab.plan(`set ${both} ${ETH0}/description uplink --policy per-device`);
-  expect(await site.refusal(approve(rival))).toMatchObject({ code: "reserved" });
+  expect(await underExactPolicy(site, () => site.refusal(approve(rival)))).toMatchObject({ code: "reserved" });
   await drained.setNetwork("reachable");
   expect([(await lab.resume(procedure)).state, portOf(drained)]).toEqual(["applied", "- -"]);
 });

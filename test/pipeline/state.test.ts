@@ -251,7 +251,7 @@ it("compares again between late devices, and stops them at a loss", async () => 
   const made = await cli.plan(
     `set late* ${DESCRIPTION} --policy per-device --batch-size 1 --batch-wait 10m --check state ${AT_ONCE}`,
   );
-  await site.api.post(`/plans/${made.plan}/approve`, { digest: made.digest, carry: true });
+  await site.api.post(`/plans/${made.plan}/approve`, { digest: made.digest });
   await site.planWhen(made.plan, ({ state }) => state === "partial");
   const owed = (text) =>
     eventually(text, async () => (await site.status()).owed?.find(({ message }) => message.includes(text)), SLOWLY);

@@ -6,7 +6,7 @@ import { runInProcess } from "../support/run-cli.ts";
 
 let site: Site;
 beforeAll(async () => {
-  site = await startSite();
+  site = await startSite({ exactApprovals: true });
 });
 afterAll(() => site.stop());
 
@@ -261,12 +261,12 @@ describe.concurrent("the pipeline", () => {
     expect(writesTo(r1)).toEqual([]);
   });
 
-  test("rejected and withdrawn plans leave no trace in desired state and on devices", async () => {
+  test("rejected and cancelled plans leave no trace in desired state and on devices", async () => {
     const [r1] = await site.imported(["g1"]);
     const goal = await site.goal("g1");
     for (const [decision, state] of [
       ["reject", "rejected"],
-      ["withdraw", "withdrawn"],
+      ["cancel", "cancelled"],
     ] as const) {
       const planned = await site.put(mtuService({ name: "unwanted", definition: "mtu-g", mtu: 9000, targets: ["g1"] }));
       await site.api.post(`/plans/${planned.plan}/${decision}`, { comment: "not this week" });

@@ -12,7 +12,7 @@ export async function withChangeRuns(use): Promise<void> {
     const [, late] = await site.imported(["r1", "r2"]);
     await late.setNetwork("unreachable");
     const { plan, digest } = await procedureLab(site).plan(`set r* ${ETH0}/mtu 9000 --policy per-device`);
-    await site.api.post(`/plans/${plan}/approve`, { digest, carry: true });
+    await site.api.post(`/plans/${plan}/approve`, { digest });
     const id = workflowId.deliverChange(plan);
     const record = async (client) => {
       const handle = client.workflow.getHandle(id);

@@ -88,6 +88,24 @@ export const DELIVERIES: Readonly<Record<keyof StoreWrites, Delivery>> = {
         key: "p1/d1/applied",
       }),
   },
+  recordChange: {
+    prepare: plan,
+    deliver: (store) => store.recordChange({ event: "ended", plan: "p1", status: "applied" }),
+  },
+  renewApproval: {
+    async prepare(store) {
+      await plan(store);
+      for (const state of ["applying", "partial"] as const) await store.recordPlanState({ plan: "p1", state } as never);
+    },
+    deliver: (store) =>
+      store.renewApproval({
+        plan: "p1",
+        digest: "a".repeat(64),
+        approver: "approver2",
+        hold: "start",
+        key: "p1/again",
+      } as never),
+  },
   recordCondition: {
     prepare: device,
     deliver: (store) =>

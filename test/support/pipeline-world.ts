@@ -25,6 +25,7 @@ import { resolveTemporalProgram } from "../../runtime/temporal/resolve-temporal.
 import { type Simulator, type SimulatorOptions, startSimulator } from "../../simulator/simulator.ts";
 import { eventually as ask } from "./eventually.ts";
 import { type WorkerProcess, startWorkerProcess } from "./pipeline-process.ts";
+import { writeExactPolicy } from "./exact-approvals.ts";
 
 export interface WorldDevice extends Partial<Omit<SimulatorOptions, "name" | "users">> {
   readonly name: string;
@@ -54,6 +55,8 @@ export interface WorldOptions {
   readonly keepsLog?: boolean;
   /** `graph`: the test starts the other workers itself. */
   readonly role?: "graph" | "all";
+  /** Tenure plans nothing again, so a plan that ends stale or partial is the end of its change. */
+  readonly exactApprovals?: boolean;
   /** Who acts. */
   readonly actor?: string;
 }
@@ -142,6 +145,7 @@ async function assemble(
   const drift = { every: "off" };
   // JSON is YAML.
   await writeFile(dataPaths(folder).configFile, JSON.stringify({ transaction, drift, ...config }));
+  if (options.exactApprovals === true) writeExactPolicy(folder);
   const modules = await demoModules();
   const devices = await Promise.all(
     options.devices.map((each) =>

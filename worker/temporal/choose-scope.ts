@@ -28,7 +28,7 @@ export async function chooseScope(client: Client, store: Directory, logger: Logg
   const chosen = mayClaim && (await claim(client, id)) ? "plain" : "scoped";
   if (chosen !== names) await writeIdentity(store, chosen, id);
   if (names === "plain" && chosen === "scoped")
-    logger.warn("another data directory holds this Temporal namespace; withdraw any open plans and create them again");
+    logger.warn("another data directory holds this Temporal namespace; cancel any open plans and create them again");
   return chosen === "plain" ? "" : `${id}:`;
 }
 

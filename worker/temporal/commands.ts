@@ -63,7 +63,7 @@ async function adopt(store: Storage): Promise<MaintenanceReport> {
 
 async function detach(store: Storage): Promise<MaintenanceReport> {
   const { id } = await writeIdentity(store, "scoped");
-  const text = `${dataFolder} now has its own task queues. Withdraw its open plans and create them again.`;
+  const text = `${dataFolder} now has its own task queues. Cancel its open plans and create them again.`;
   return { value: { dataFolder, id }, text, verdict: "sound" };
 }
 

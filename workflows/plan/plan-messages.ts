@@ -76,7 +76,9 @@ export function setHandlers(run: PlanRun): void {
       throw ApplicationFailure.nonRetryable(DECISION_FORM.message, FailureType.refused, DECISION_FORM);
   };
   setHandler(rejectUpdate, (args) => answering(() => decideAway(run, PlanState.rejected, args)), { validator });
-  setHandler(withdrawUpdate, (args) => answering(() => decideAway(run, PlanState.withdrawn, args)), { validator });
+  const withdraw = (args: DecisionArgs): Promise<MessageAnswer> =>
+    answering(() => decideAway(run, args.isCancel ? PlanState.cancelled : PlanState.withdrawn, args));
+  setHandler(withdrawUpdate, withdraw, { validator });
   setHandler(withdrawSignal, async (args: unknown) => {
     if (isDecisionArgs(args)) await answering(() => decideAway(run, PlanState.withdrawn, args)).catch(() => undefined);
   });
@@ -205,7 +207,7 @@ async function journalRefusal(run: PlanRun, actor: string, { code, message }: Re
 
 async function decideAway(
   run: PlanRun,
-  state: typeof PlanState.rejected | typeof PlanState.withdrawn,
+  state: typeof PlanState.rejected | typeof PlanState.withdrawn | typeof PlanState.cancelled,
   args: DecisionArgs,
 ): Promise<MessageAnswer> {
   await settled(run);

@@ -5,7 +5,7 @@ import { isSelector, namesIn } from "../../../model/device-selector.ts";
 import { TIMER_SECONDS } from "../../../plan/device-test/terms.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
-import { followPlan } from "../plans/follow-plan.ts";
+import { followPlan } from "../plans/follow-change.ts";
 import { presentPlan } from "../plans/new-plan.ts";
 import { type WindowFlags, windowFlags } from "../plans/plan-options.ts";
 import { type Session, reportError } from "../session.ts";

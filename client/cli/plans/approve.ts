@@ -6,37 +6,34 @@ import { CliError } from "../../cli-error.ts";
 import { type CliRun, addCommand, argument, noWait, option } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
-import { followToRest, printChange } from "./follow-change.ts";
 import { isConfirmed, showPlan } from "./new-plan.ts";
-import { type WindowFlags, windowFlags } from "./plan-options.ts";
-import { sendApproval } from "./send-approval.ts";
+import { type StartFlags, type WindowFlags, waitForDevices, windowFlags } from "./plan-options.ts";
+import { approveChange } from "./send-approval.ts";
 import { fetchDetail } from "./standing-plan.ts";
 
-interface ApproveFlags extends WindowFlags {
+interface ApproveFlags extends WindowFlags, StartFlags {
   readonly digest?: string;
   readonly comment?: string;
   readonly hold?: true;
   readonly full?: true;
-  readonly wait: boolean;
 }
 
-export function addApprove(program: Command, cli: CliRun): void {
-  addCommand<ApproveFlags>(program, cli, {
+/** `tenure plan approve` is the same command. */
+export function addApprove(parent: Command, cli: CliRun): void {
+  const name = parent.name() === "plan" ? "tenure plan approve" : "tenure approve";
+  addCommand<ApproveFlags>(parent, cli, {
     usage: "approve <change>",
     summary:
       "Show a change and ask for your approval. The last required approval applies it, now or in its window. " +
       "Exit code 4: it is no longer the same change. 5: it is pending on devices that are down.",
-    examples: [
-      "tenure approve p-abcdefgh",
-      "tenure approve p-abcdefgh --digest 3f0c..",
-      "tenure approve p-abcdefgh --at 'sat 22:00'",
-    ],
+    examples: [`${name} p-abcdefgh`, `${name} p-abcdefgh --digest 3f0c..`, `${name} p-abcdefgh --at 'sat 22:00'`],
     options: [
       option("--digest <sha256>", "do not ask: approve the change with this digest, or its first 12 or more digits"),
       option("--comment <text>", "comment recorded with the approval"),
       ...windowFlags(),
       option("--hold", "approve without applying; start it later with `plan apply`").conflicts("at"),
       option("--full", "list every service, node and warning that is otherwise counted"),
+      waitForDevices(),
       noWait(),
     ],
     run: ({ session, args, options }) => approve(session, argument(args, 0), options),
@@ -47,12 +44,10 @@ async function approve(session: Session, id: string, flags: ApproveFlags): Promi
   const waiting = await waitingPlan(session, await fetchDetail(session, id));
   const digest = flags.digest ?? (await confirmedDigest(session, waiting, flags));
   if (digest === undefined) return ExitCode.failed;
-  const { comment, at, until } = flags;
+  const { comment, at, until, waitForDevices: wait } = flags;
   const hold = flags.hold ? "hold" : "start";
-  const { notice } = await sendApproval(session, waiting.plan, { digest, comment, at, until, hold, change: true });
-  if (notice !== undefined) session.remark(notice);
-  const plan = flags.wait ? await followToRest(session, waiting.plan) : await fetchDetail(session, waiting.plan);
-  return printChange(session, plan, waiting.plan);
+  const request = { digest, comment, at, until, hold, waitForDevices: wait } as const;
+  return approveChange(session, waiting.plan, request, flags);
 }
 
 /** The plan of the change that waits for a person. If there is none, its current plan, so that the server says why. */
@@ -81,9 +76,9 @@ async function confirmedDigest(session: Session, plan: PlanDetail, flags: Approv
 }
 
 /** Nobody is asked for an approval that the server would refuse. */
-function refuseEarly({ plan, approveChange, approvalAdvice, needsWindow }: PlanActions, flags: ApproveFlags): void {
+function refuseEarly({ plan, approve: action, approvalAdvice, needsWindow }: PlanActions, flags: ApproveFlags): void {
   const statesTime = (flags.at ?? flags.until ?? flags.hold) !== undefined;
-  const { allowed = true, code = "refused", reason = "" } = approveChange ?? {};
+  const { allowed, code = "refused", reason = "" } = action;
   // A time that the approver gives can resolve these.
   const dependsOnTime = ["bad-window", "no-window", "held-change"].includes(code);
   if (!allowed && !(dependsOnTime && statesTime))

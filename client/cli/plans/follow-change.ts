@@ -6,7 +6,7 @@ import { PlanState } from "../../../contract/plan-state.ts";
 import { isChangedDevice } from "../../../plan/lifecycle/lasting-approvals.ts";
 import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
-import { followProgress } from "./follow-plan.ts";
+import { awaitEnd, followProgress, printEnd } from "./follow-plan.ts";
 import { nextSteps } from "./next-steps.ts";
 import { exitCodeOfState, resultLines } from "./plan-text.ts";
 import { awaitDetail } from "./standing-plan.ts";
@@ -14,6 +14,20 @@ import { awaitDetail } from "./standing-plan.ts";
 const POLL_MS = 250;
 /** How long to wait for the plan of a late device that is expected to answer. */
 const CATCH_UP_MS = 20_000;
+
+/** Waits for the end of a plan, and of those that Tenure makes in its place under the same approvals. */
+export async function followPlan(session: Session, id: string): Promise<ExitCode> {
+  const ended = await awaitEnd(session, id);
+  if (!isContinued(ended)) return printEnd(session, ended);
+  const current = await followToRest(session, id);
+  return current.change?.status === "scheduled" ? followPlan(session, current.plan) : printChange(session, current, id);
+}
+
+function isContinued({ plan, state, change }: PlanDetail): boolean {
+  if (change === undefined || (state !== PlanState.stale && state !== PlanState.withdrawn)) return false;
+  if (change.plan === plan) return change.status === "scheduled" || change.status === "pending";
+  return change.plans.some((each) => each.plan === change.plan && each.role === "replacement");
+}
 
 /** Returns the current plan once the change has ended, or waits for a person, a window or a device that is down. */
 export async function followToRest(session: Session, id: string, { isRetry = false } = {}): Promise<PlanDetail> {
@@ -36,9 +50,14 @@ export async function followToRest(session: Session, id: string, { isRetry = fal
 }
 
 /** Tenure is replacing a stale plan, or is bringing the change to a late device. */
-function isBeingPlanned({ state, change, isPlannedAgain }: PlanDetail): boolean {
+function isBeingPlanned({ state, change, isPlannedAgain, lateDevices = [] }: PlanDetail): boolean {
   if (change?.status === "scheduled") return state !== PlanState.held || isPlannedAgain === true;
-  return change?.status === "pending" && change.plans.some((each) => each.state === PlanState.applying);
+  if (change?.status !== "pending") return false;
+  // The result of a late device reaches the partial plan a moment after its own plan has ended.
+  const isUnrecorded = change.plans.some(
+    (each) => each.state === PlanState.applied && lateDevices.includes(each.device ?? ""),
+  );
+  return isUnrecorded || change.plans.some((each) => each.state === PlanState.applying);
 }
 
 /** A device that is late only because of an unrelated change gets its own plan at once. */

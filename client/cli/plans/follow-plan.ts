@@ -14,21 +14,21 @@ const WAIT_SECONDS = 20;
 /** Shorter, to show the phases of the devices. */
 const APPLYING_WAIT_SECONDS = 1;
 
-/** Waits for the plan's final state and prints the outcome of each device. */
-export async function followPlan(session: Session, plan: string): Promise<ExitCode> {
-  return exitCodeOfPlan(await followToEnd(session, plan));
-}
-
-export async function followToEnd(session: Session, plan: string): Promise<PlanDetail> {
+export async function awaitEnd(session: Session, plan: string): Promise<PlanDetail> {
   // The plan itself lists every device, so it is fetched only at the end.
   let ended: PlanDetail;
   do {
     await followProgress(session, plan);
     ended = await patiently(session, () => session.api.call("GET /v1/plans/:plan", { params: { plan } }));
   } while (!FINAL_PLAN_STATES.has(ended.state));
+  return ended;
+}
+
+/** Prints the outcome of each device. */
+export async function printEnd(session: Session, ended: PlanDetail): Promise<ExitCode> {
   const next = await nextSteps(session, ended);
   session.result(ended, () => [decisionText(ended), ...resultLines(ended), ...atRiskLines(ended), ...next]);
-  return ended;
+  return exitCodeOfPlan(ended);
 }
 
 export async function followProgress(session: Session, plan: string): Promise<void> {

@@ -1,15 +1,13 @@
 /** What every command does with the plan that it created: show it and, with `--apply`, ask for approval. */
-import type { ApprovePlanRequest } from "../../../contract/api/plans/requests.ts";
 import type { DecisionAnswer, PlanDetail } from "../../../contract/api/plans/views.ts";
 import type { StartedSubmission } from "../../../contract/api/common.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { ExitCode } from "../exit-code.ts";
-import { followPlan } from "./follow-plan.ts";
 import { decisionText, exitCodeOfState } from "./plan-text.ts";
-import { sendApproval } from "./send-approval.ts";
+import { approveChange } from "./send-approval.ts";
 import type { Session } from "../session.ts";
 import type { DisplayForm } from "./plan-display.ts";
-import { canApproveExactly, nextLines, readerOf } from "./next-steps.ts";
+import { canApprove, nextLines, readerOf } from "./next-steps.ts";
 
 export interface NewPlanFlags {
   readonly apply?: true;
@@ -29,12 +27,12 @@ export async function presentPlan(
 ): Promise<ExitCode> {
   await showPlan(session, plan, { full, as });
   if (apply !== true || plan.state !== PlanState.waiting) return exitCodeOfState(plan.state);
-  if (!canApproveExactly(plan)) return ExitCode.stale;
+  if (!canApprove(plan)) return ExitCode.stale;
   if (!(await isConfirmed(session, "Approve and apply this plan?"))) {
-    session.remark(`Not approved. The plan stays open; to discard it: tenure plan withdraw ${plan.plan}`);
+    session.remark(`Not approved. The plan stays open; to discard it: tenure plan cancel ${plan.plan}`);
     return ExitCode.failed;
   }
-  return approvePlan(session, plan.plan, { request: { digest: plan.digest }, wait: true });
+  return approveChange(session, plan.plan, { digest: plan.digest }, { wait: true });
 }
 
 interface Showing {
@@ -75,17 +73,6 @@ export async function showPlan(
 export async function isConfirmed(session: Session, question: string): Promise<boolean> {
   const typed = await session.terminal.ask?.(`\n${question} [y/N] `);
   return /^y(es)?$/iu.test(typed?.trim() ?? "");
-}
-
-/** Waits only if this approval starts the plan: other approvers may take days. */
-export async function approvePlan(
-  session: Session,
-  plan: string,
-  { request, wait }: { readonly request: ApprovePlanRequest; readonly wait: boolean },
-): Promise<ExitCode> {
-  const reply = await sendApproval(session, plan, request);
-  if (reply.notice !== undefined) session.remark(reply.notice);
-  return wait && reply.state === PlanState.applying ? followPlan(session, plan) : printDecision(session, reply);
 }
 
 export function printDecision(session: Session, reply: DecisionAnswer): ExitCode {

@@ -23,13 +23,9 @@ export async function readerOf(session: Session, { plan, state, next }: PlanDeta
 }
 
 /** A stale plan is planned again under a lasting approval, and a stale per-device plan can apply to its other devices. */
-export function canApprove(plan: PlanDetail): boolean {
-  if (plan.state !== PlanState.waiting || plan.isSuperseded === true) return false;
-  return plan.mayLast === true || canApproveExactly(plan);
-}
-
-export function canApproveExactly({ state, staleBecause, policy, deviceCount }: PlanDetail): boolean {
-  return state === PlanState.waiting && (staleBecause === undefined || (policy === "per-device" && deviceCount > 1));
+export function canApprove({ state, isSuperseded, mayLast, staleBecause, policy, deviceCount }: PlanDetail): boolean {
+  if (state !== PlanState.waiting || isSuperseded === true) return false;
+  return mayLast === true || staleBecause === undefined || (policy === "per-device" && deviceCount > 1);
 }
 
 export function nextLines(plan: PlanDetail, reader: Reader = {}): readonly string[] {
@@ -42,7 +38,7 @@ function linkLines({ url }: PlanDetail): readonly string[] {
 }
 
 function approvalLine(plan: PlanDetail, { actions, isOnTerminal = false }: Reader): string {
-  const { allowed = true, code = "", reason } = actions?.approveChange ?? {};
+  const { allowed = true, code = "", reason } = actions?.approve ?? {};
   if (!allowed && !isPersonalRefusal(code)) return `It cannot be approved now: ${reason ?? code}`;
   if (!allowed && hasWindowEnded(plan)) return `Its window has ended. To move it: tenure plan refresh ${plan.plan}`;
   const problem = actions?.needsWindow;

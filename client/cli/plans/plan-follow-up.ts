@@ -2,12 +2,12 @@
 import type { Command } from "commander";
 import { type ChangeFlags, changeFlags, changeOptions, followChange } from "../changes/change.ts";
 import { ExitCode } from "../exit-code.ts";
-import { followPlan, followToEnd } from "./follow-plan.ts";
+import { awaitEnd, printEnd } from "./follow-plan.ts";
 import { printDecision } from "./new-plan.ts";
 import { type StartFlags, permissionFlags, permissions, waitForDevices } from "./plan-options.ts";
 import { type CliRun, addCommand, argument, noWait, option } from "../command.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
-import { followToRest, printChange } from "./follow-change.ts";
+import { followPlan, followToRest, printChange } from "./follow-change.ts";
 import { standingPlan } from "./standing-plan.ts";
 
 export function addPlanFollowUps(plan: Command, cli: CliRun): void {
@@ -30,8 +30,9 @@ export function addPlanFollowUps(plan: Command, cli: CliRun): void {
       if (reply.notice !== undefined) session.remark(reply.notice);
       if (!wait) return printDecision(session, reply);
       if (back !== true) return followPlan(session, reply.plan);
-      const { procedure } = await followToEnd(session, reply.plan);
-      return procedure?.inEffect.length === 0 ? ExitCode.ok : ExitCode.failed;
+      const ended = await awaitEnd(session, reply.plan);
+      await printEnd(session, ended);
+      return ended.procedure?.inEffect.length === 0 ? ExitCode.ok : ExitCode.failed;
     },
   });
 

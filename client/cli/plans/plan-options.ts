@@ -31,7 +31,7 @@ export const permissionFlags = (): readonly Option[] => [
   ...reviewFlags(),
   ...optionGroup("Override", [
     option("--next-credentials <ref>", "for a change of Tenure's own login: verify with these, then keep them"),
-    option("--allow-unrelated", "let `plan approve` apply even if unrelated configuration has changed"),
+    option("--allow-unrelated", "apply the plan even if unrelated configuration has changed, without planning again"),
     option("--allow-unmatched-lines", "allow CLI lines with no known undo on devices with no automatic rollback"),
     option("--allow-management-path", "allow changes to management access on devices with no automatic rollback"),
     repeated("--allow-delete-unmanaged <path>", "allow deleting this unmanaged node with its parent, may be repeated"),

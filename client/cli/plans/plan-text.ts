@@ -58,7 +58,7 @@ function isPending({ plan, state, change }: PlanSummary): boolean {
 }
 
 function waitingCell(plan: PlanSummary): string {
-  if (plan.isSuperseded === true) return `nothing. To close it: tenure plan withdraw ${plan.plan}`;
+  if (plan.isSuperseded === true) return `nothing. To close it: tenure plan cancel ${plan.plan}`;
   return isPending(plan) ? "devices that are down" : (plan.waitsFor ?? "");
 }
 
@@ -275,7 +275,6 @@ export function atRiskLines(plan: PlanDetail): readonly string[] {
 }
 
 export function exitCodeOfPlan(plan: PlanDetail): ExitCode {
-  const change = changeAtRisk(plan);
-  if (change === undefined) return exitCodeOfState(plan.state);
-  return change.status === "pending" ? ExitCode.waiting : ExitCode.failed;
+  if (plan.change?.status === "pending" && plan.change.plan === plan.plan) return ExitCode.waiting;
+  return changeAtRisk(plan) === undefined ? exitCodeOfState(plan.state) : ExitCode.failed;
 }

@@ -1,16 +1,17 @@
 import type { Command } from "commander";
 import type { StartedSubmission } from "../../../contract/api/common.ts";
 import type { DecisionAnswer } from "../../../contract/api/plans/views.ts";
-import { FINAL_PLAN_STATES } from "../../../contract/plan-state.ts";
+import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
 import { usageError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
-import { followPlan } from "./follow-plan.ts";
+import { addApprove } from "./approve.ts";
+import { followPlan } from "./follow-change.ts";
 import type { Session } from "../session.ts";
 import { type CliRun, addCommand, argument, choice, noWait, option, repeated } from "../command.ts";
 import { waitForPlan } from "../wait.ts";
 import { addPlanFollowUps } from "./plan-follow-up.ts";
 import { type PermissionFlags, type StartFlags, permissionFlags, permissions, waitForDevices } from "./plan-options.ts";
-import { approvePlan, presentPlan, printDecision, printStarted } from "./new-plan.ts";
+import { presentPlan, printDecision, printStarted } from "./new-plan.ts";
 import { addPlanReads } from "./read-commands.ts";
 import { standingPlan } from "./standing-plan.ts";
 import { appointmentText } from "../../../plan/text/time-text.ts";
@@ -25,15 +26,6 @@ interface CreateOptions extends PermissionFlags {
   readonly out?: string;
   readonly wait: boolean;
 }
-interface ApproveOptions extends StartFlags {
-  readonly digest: string;
-  readonly comment?: string;
-  readonly carry?: true;
-  readonly hold?: true;
-  readonly at?: string;
-  readonly until?: string;
-}
-
 export function addPlan(program: Command, cli: CliRun): void {
   const plan = program.command("plan").description("Show, revert, retry or cancel a change; plan a fix of drift");
 
@@ -73,40 +65,13 @@ export function addPlan(program: Command, cli: CliRun): void {
 
   addCommand(plan, cli, {
     usage: "watch <plan>",
-    summary: "Follow a plan until it ends. Exit code 0 only if all of it is applied.",
+    summary: "Follow a change until it ends. Exit code 0 only if all of it is applied.",
     examples: ["tenure plan watch p-abcdefgh"],
     run: async ({ session, args }) =>
       followPlan(session, await standingPlan(session, argument(args, 0), "same-change")),
   });
 
-  addCommand<ApproveOptions>(plan, cli, {
-    usage: "approve <plan>",
-    summary:
-      "Approve one exact plan by its digest; see also `tenure approve`. The last required approval applies it; the exit code is then 0 only if every device is applied.",
-    examples: [
-      "tenure plan approve p-abcdefgh --digest 3f0c..",
-      'tenure plan approve p-abcdefgh --digest 3f0c.. --hold --comment "tonight"',
-      "tenure plan approve p-abcdefgh --digest 3f0c.. --at 2030-01-31T22:00Z --until 2030-01-31T23:30Z",
-    ],
-    options: [
-      option(
-        "--digest <sha256>",
-        "the digest shown with the plan, or its first 12 or more digits",
-      ).makeOptionMandatory(),
-      option("--comment <text>", "comment recorded with the approval"),
-      option("--hold", "approve without applying; start it later with `plan apply`"),
-      option("--at <time>", "start applying at this time, e.g. 'sat 22:00' or +2h").conflicts("hold"),
-      option("--until <time>", "send no change after this time (default with --at: 4 hours later)"),
-      option("--carry", "keep the approval while the change is the same: for a new plan, and for late devices"),
-      waitForDevices(),
-      noWait(),
-    ],
-    run: ({ session, args, options: { digest, comment, hold, at, until, carry, waitForDevices, wait } }) =>
-      approvePlan(session, argument(args, 0), {
-        request: { digest, comment, hold: hold === true ? "hold" : "start", at, until, carry, waitForDevices },
-        wait,
-      }),
-  });
+  addApprove(plan, cli);
 
   addCommand<StartFlags>(plan, cli, {
     usage: "apply <plan>",
@@ -164,7 +129,6 @@ export function addPlan(program: Command, cli: CliRun): void {
 
   for (const [name, summary] of [
     ["reject", "Reject a plan (requires --comment)."],
-    ["withdraw", "Withdraw a plan that has not started."],
     ["cancel", "Cancel a change and roll back what is unconfirmed, or dismiss one that needs attention."],
   ] as const) {
     addCommand<{ readonly comment?: string }>(plan, cli, {
@@ -175,7 +139,7 @@ export function addPlan(program: Command, cli: CliRun): void {
         option("--comment <text>", "the reason, recorded with the plan").makeOptionMandatory(name === "reject"),
       ],
       run: async ({ session, args, options }) => {
-        // A script may withdraw or reject the plan that it has just refreshed.
+        // A script may reject the plan that it has just refreshed.
         const id = await standingPlan(session, argument(args, 0), name === "cancel" ? "any" : "same-change");
         const reply = await session.api.call(`POST /v1/plans/:plan/${name}`, {
           params: { plan: id },
@@ -187,7 +151,7 @@ export function addPlan(program: Command, cli: CliRun): void {
   }
 }
 
-/** The reply has the state before the cancel; the rollback follows. */
+/** Of a plan that runs, the reply has the state before the cancel; the rollback follows. */
 function cancelled(session: Session, reply: DecisionAnswer): ExitCode {
   session.result(reply, () => cancelText(reply));
   return ExitCode.ok;
@@ -195,6 +159,7 @@ function cancelled(session: Session, reply: DecisionAnswer): ExitCode {
 
 function cancelText({ plan, state, notice }: DecisionAnswer): string {
   if (notice !== undefined) return `${notice}.`;
+  if (state === PlanState.cancelled) return `Plan ${plan} is cancelled.`;
   if (FINAL_PLAN_STATES.has(state)) return `Plan ${plan} is already ${state}.`;
   const follow = state === "planning" ? "tenure status" : `tenure plan watch ${plan}`;
   return `Cancelling plan ${plan}, which was ${state}. To follow it: ${follow}`;

@@ -10,6 +10,7 @@ import type { Session } from "../session.ts";
 import { type DisplayForm, displayLines, planDisplay, savedPlanDisplay } from "./plan-display.ts";
 import { nextLines, readerOf } from "./next-steps.ts";
 import { redactedLines, redactedReview, unlessWithheld } from "./redacted-review.ts";
+import { fetchDetail, standingPlan } from "./standing-plan.ts";
 
 export interface ShowOptions {
   readonly as: DisplayForm | "json" | ProtocolForm | "undo";
@@ -79,7 +80,11 @@ async function showPlan(
       as,
       await session.api.call("GET /v1/plans/:plan/as/:form", { params: { plan: name, form: as } }),
     );
-  const detail = await session.api.call("GET /v1/plans/:plan", { params: { plan: name } });
+  const named = await fetchDetail(session, name);
+  // A person means the change. A script and a plan file get the plan that they name.
+  const isChange = named.change?.id === name && as !== "json" && session.form !== "json" && out === undefined;
+  const id = isChange ? await standingPlan(session, name, "any") : name;
+  const detail = id === name ? named : await fetchDetail(session, id);
   const documents = await unlessWithheld(fetchPlan(session, detail.plan, detail.digest));
   if (out !== undefined) await savePlan(session, detail, out);
   const reader = as === "text" ? await readerOf(session, detail) : undefined;

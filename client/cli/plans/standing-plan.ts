@@ -15,6 +15,7 @@ export function awaitDetail(session: Session, plan: string): Promise<PlanDetail>
 
 const REPLACEABLE: ReadonlySet<PlanState> = new Set([
   PlanState.withdrawn,
+  PlanState.cancelled,
   PlanState.stale,
   PlanState.expired,
   PlanState.failed,

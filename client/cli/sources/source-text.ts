@@ -93,7 +93,7 @@ function planLines({ preview, services, plan: outcome, withdrawn, planError }: S
     opened: `Opened plan ${plan} for ${names}. Review it: tenure plan show ${plan}`,
     kept: `Plan ${plan} (${state}) already has the changes of ${names}. Review it: tenure plan show ${plan}`,
     declined: `Plan ${plan} for the same changes was ${state}. To plan them again: tenure plan refresh ${plan}`,
-    deferred: `Plan ${plan} (${state}) has earlier data from this source. Sync again when it has ended, or withdraw it.`,
+    deferred: `Plan ${plan} (${state}) has earlier data from this source. Sync again when it has ended, or cancel it.`,
   }[action];
   return [...before, text];
 }

@@ -35,13 +35,13 @@ export function Decision({ plan, review, actions, isNew }: DecisionProps): React
     if (action === "approve")
       return api.call("POST /v1/plans/:plan/approve", {
         params,
-        body: { comment, hold, ...window, change: true, digest: review.digest },
+        body: { comment, hold, ...window, digest: review.digest },
       });
     if (comment === undefined) throw new Error("Add a comment to reject the change.");
     return api.call("POST /v1/plans/:plan/reject", { params, body: { comment } });
   });
   const isUndecided = plan.state === "waiting" || plan.state === "held";
-  const approve = actions && asOffered(actions.approveChange ?? actions.approve);
+  const approve = actions && asOffered(actions.approve);
   const hasWindow = statedStart(plan) !== undefined || plan.requestedWindow !== undefined;
   const failure = <Failure error={decide.error} />;
   return (
@@ -53,6 +53,16 @@ export function Decision({ plan, review, actions, isNew }: DecisionProps): React
         {actions?.needsWindow !== undefined && <Text>{`It needs a new window, because ${actions.needsWindow}.`}</Text>}
         {isUndecided && hasWindow && actions?.refresh.allowed === true && <MoveWindow plan={plan} />}
         {plan.state === "held" && <PlanButtons plan={plan} actions={actions} place="review" />}
+        {plan.state === "partial" && approve?.allowed === true && (
+          <button
+            type="button"
+            className="primary"
+            disabled={decide.isPending}
+            onClick={() => decide.mutate({ action: "approve", comment: undefined })}
+          >
+            Approve for the remaining devices
+          </button>
+        )}
         {approve !== undefined && actions?.reject.allowed === true ? (
           <DecisionForm plan={plan} approve={approve} isNew={isNew} busy={decide.isPending} onChoose={decide.mutate}>
             {failure}

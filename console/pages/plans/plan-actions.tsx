@@ -25,7 +25,7 @@ export function usePlanActions({
 interface PlanAction {
   readonly label: string;
   /** Last segment of its route. `back` is an option of `continue`. */
-  readonly name: "continue" | "back" | "apply" | "retry" | "refresh" | "revert" | "withdraw" | "cancel";
+  readonly name: "continue" | "back" | "apply" | "retry" | "refresh" | "revert" | "cancel";
   /** For an action that the server also allows where it would achieve nothing. */
   readonly helps?: (plan: PlanDetail) => boolean;
 }
@@ -51,8 +51,7 @@ const ACTIONS: readonly PlanAction[] = [
       suggests(plan, "revert") ||
       (plan.state === "applied" && (plan.revision !== undefined || plan.isProcedure === true)),
   },
-  { label: "Withdraw", name: "withdraw", helps: ({ state }) => state === "waiting" || state === "held" },
-  { label: "Cancel the change", name: "cancel", helps: ({ state }) => state !== "waiting" && state !== "held" },
+  { label: "Cancel the change", name: "cancel" },
 ];
 
 interface ButtonsProps {

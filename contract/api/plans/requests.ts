@@ -76,17 +76,12 @@ export const approveRequest = z.strictObject({
   digest: z
     .string()
     .toLowerCase()
-    .regex(/^[0-9a-f]{12,64}$/, "expected the plan's digest, or at least its first 12 hexadecimal digits"),
+    .regex(/^[0-9a-f]{12,64}$/, "expected the plan's digest, or at least its first 12 hexadecimal digits")
+    .describe("That of the plan, or of an earlier plan with the same change."),
   comment,
   hold: z.enum(["hold", "start"]).default("start"),
   ...windowShape,
-  change: z
-    .boolean()
-    .optional()
-    .describe(
-      "Approve the change, as `tenure approve` does. The approval lasts where `carry` is allowed, and expires with its window or after seven days. `digest` may be that of an earlier plan with the same change.",
-    ),
-  carry: z.boolean().optional().describe("The approval lasts while the change is the same, also for late devices."),
+  change: z.literal(true).optional().describe("Every approval is that of the change, as with `tenure approve`."),
   waitForDevices,
 });
 export type ApprovePlanRequest = Input<typeof approveRequest>;

@@ -143,7 +143,7 @@ export const planRoutes = {
   "POST /v1/plans/:plan/approve": {
     ...decision,
     role: "approver",
-    summary: "Approve a plan by its digest",
+    summary: "Approve a change by the digest of its plan",
     body: approveRequest,
   },
   "POST /v1/plans/:plan/approval-signal": {
@@ -154,7 +154,6 @@ export const planRoutes = {
     reply: approvalSignalReply,
   },
   "POST /v1/plans/:plan/reject": { ...decision, role: "approver", summary: "Reject a plan", body: rejectRequest },
-  "POST /v1/plans/:plan/withdraw": { ...decision, role: "operator", summary: "Withdraw a plan", body: commentRequest },
   "POST /v1/plans/:plan/lift": {
     ...decision,
     role: "approver",
@@ -171,7 +170,7 @@ export const planRoutes = {
   "POST /v1/plans/:plan/apply": { ...decision, summary: "Start a held plan", body: applyRequest },
   "POST /v1/plans/:plan/cancel": {
     ...decision,
-    summary: "Cancel a running plan, or a submission that is still being planned",
+    summary: "Cancel a change, or a submission that is still being planned",
     body: commentRequest,
   },
   "POST /v1/plans/:plan/continue": {

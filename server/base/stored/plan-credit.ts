@@ -23,7 +23,7 @@ export async function planCredit(context: CacheContext, plan: PlanRecord): Promi
   const { store } = context;
   const index = await store.planIndex();
   const whole = index.get(plan.step?.procedure ?? "")?.plan ?? plan;
-  const first = index.refreshed(whole).at(-1)?.plan ?? whole;
+  const first = index.get(index.changeOf(whole))?.plan ?? whole;
   const own = await planSubject(context, plan);
   const asked = await planSubject(context, first);
   const commit = (own.commit ?? (await unlessPruned(sourceCommit(store, first))))?.link;

@@ -1,4 +1,4 @@
-/** An exception exempts one plan from a calendar for a few hours. It replaces no approval. */
+/** An exception exempts a change from a calendar for a few hours, while it is the same change. It replaces no approval. */
 import { grantorsText, rightOf } from "../../../analysis/calendars/grantors.ts";
 import { hasEnded } from "../../../analysis/calendars/open-times.ts";
 import type { ExceptionAnswer } from "../../../contract/api/plans/views.ts";
@@ -15,11 +15,11 @@ import type { RequestContext } from "../../inventory/request-context.ts";
 import { RequestError, conflict } from "../../base/request-error.ts";
 import { emergencyAdvice, exceptionStep } from "./emergency-advice.ts";
 import { closedAt, exceptionHint } from "./exception-hints.ts";
-import { EXCEPTION, EXCEPTION_MS, exceptionSubject, restrictionsOf } from "./restrictions.ts";
+import { EXCEPTION_MS, exceptionOf, restrictionsOf } from "./restrictions.ts";
 import { writtenDevices } from "./schedule.ts";
 import { wakePlan } from "./wake-plans.ts";
 import { automaticSuccessor, latePlansOf } from "../plans/lifecycle/plan-questions.ts";
-import { isUndecided } from "../../../plan/lifecycle/change.ts";
+import { isOpen, isUndecided } from "../../../plan/lifecycle/change.ts";
 
 const RETRYABLE: readonly PlanState[] = [PlanState.aborted, PlanState.partial];
 
@@ -84,54 +84,36 @@ export async function grantException(
   const detail = `calendar ${names.join(", ")} until ${end}: ${reason}`;
   await store.audit.record({ action: "calendar.exception", result: "ok", actor, subject: plan, detail });
   for (const [name, right] of coverage.rights)
-    await store.recordCondition({
-      subject: exceptionSubject(plan, name),
-      type: EXCEPTION,
-      status: "true",
-      reason: right,
+    await store.recordChange({
+      event: "fact",
+      plan,
+      about: name,
+      type: "CalendarException",
+      holds: true,
+      code: right,
       message: `granted by ${actor} until ${end}: ${JSON.stringify(reason)}`,
-      path: undefined,
-      revision: undefined,
-      observation: undefined,
     });
-  await wakePlan(context, plan);
-  const notice = await remainingSteps(store, view, coverage.closed);
+  const late = (await latePlansOf(store, view)).filter(isOpen).map(({ id }) => id);
+  for (const each of [plan, ...late]) await wakePlan(context, each);
+  const hint = exceptionHint(plan, coverage.closed);
+  const notice =
+    hint && `It is not exempt from calendar ${namesText(coverage.closed.map(({ name }) => name))}; ${hint}`;
   return { plan, calendars: names, until: new Date(until).toISOString(), notice };
 }
 
-/** What an exempt plan still needs. */
-async function remainingSteps(
-  store: GraphStore,
-  view: PlanView,
-  closed: readonly Calendar[],
-): Promise<string | undefined> {
-  const hint = exceptionHint(view.plan.plan, closed);
-  const instead = await exceptionsInstead(store, view);
-  const notices = [
-    ...(instead === undefined ? [] : [`Note: ${instead}`]),
-    ...(hint === undefined
-      ? []
-      : [`It is not exempt from calendar ${namesText(closed.map(({ name }) => name))}; ${hint}`]),
-  ];
-  return notices.length === 0 ? undefined : notices.join(". ");
-}
-
-/** Names the plans in which Tenure continues the change. An exception never passes to them. */
+/** Names the plan in which Tenure continues the change. */
 async function exceptionsInstead(store: GraphStore, view: PlanView): Promise<string | undefined> {
   const successor = await automaticSuccessor(store, view);
-  if (successor !== undefined)
-    return `its change continues as plan ${successor}: tenure plan except ${successor} --reason TEXT`;
-  const late = (await latePlansOf(store, view)).filter(isUndecided).map(({ id }) => id);
-  return late.length === 0 ? undefined : `the plan of each late device needs its own exception: ${namesText(late)}`;
+  return successor && `its change continues as plan ${successor}: tenure plan except ${successor} --reason TEXT`;
 }
 
-/** For the review of a plan that Tenure made in place of an exempt one. */
+/** For the review of a plan that Tenure made in place of an exempt one, and that is another change. */
 export async function lapsedExceptionWarnings(store: GraphStore, view: PlanView): Promise<readonly string[]> {
   const { plan, isAutomatic, follows = "" } = view.plan;
   if (isAutomatic !== true || !isUndecided(view)) return [];
   const warnings: string[] = [];
   for (const { calendar, exemptUntil } of restrictionsOf(await writtenDevices(store, view.plan))) {
-    const earlier = await store.condition(exceptionSubject(follows, calendar.name), EXCEPTION);
+    const earlier = await exceptionOf(store, follows, calendar.name);
     if (earlier === undefined || exemptUntil !== undefined) continue;
     warnings.push(
       `the exception of plan ${follows} from calendar ${calendar.name} does not cover this plan. ` +

@@ -2,12 +2,12 @@
 import { hasRight } from "../../../analysis/calendars/grantors.ts";
 import type { Restriction } from "../../../analysis/calendars/open-times.ts";
 import { appliesTo } from "../../../analysis/compliance/evaluate-rule.ts";
-import type { ConditionEntry } from "../../../graph/journal/record.ts";
+import type { Fact } from "../../../graph/plans/change-events.ts";
+import { factOf, storedFact } from "../../../graph/plans/plan-facts.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { StepLink } from "../../../plan/procedure/steps.ts";
 import { type StoredCalendar, storedCalendars } from "./stored-calendars.ts";
 
-export const EXCEPTION = "CalendarException";
 export const EXCEPTION_MS = 4 * 3_600_000;
 
 export interface PlanRestriction extends Restriction {
@@ -21,9 +21,21 @@ export interface RestrictedDevice {
   readonly restrictions: readonly PlanRestriction[];
 }
 
-/** The stored format has no conditions of plans. No service can have this name. */
-export function exceptionSubject(plan: string, calendar: string): ConditionEntry["subject"] {
-  return { kind: "service", name: `plan/${plan}/${calendar}` };
+/** The newest exception that covers the plan. It passes to a later plan of the change as the approvals do, and keeps its end. */
+export async function exceptionOf(store: GraphStore, plan: string, calendar: string): Promise<Fact | undefined> {
+  const own = await storedFact(store, { plan, about: calendar }, "CalendarException");
+  const earlier = await approvedPredecessor(store, plan);
+  const passed = earlier === undefined ? undefined : await exceptionOf(store, earlier, calendar);
+  return own !== undefined && own.time >= (passed?.time ?? "") ? own : passed;
+}
+
+/** The plan whose approvals this one has, or is about to get. */
+async function approvedPredecessor(store: GraphStore, plan: string): Promise<string | undefined> {
+  const { isAutomatic, follows } = (await store.plan(plan))?.plan ?? {};
+  if (isAutomatic !== true) return undefined;
+  const approvals = (await store.approvals(plan)).filter((each) => each.kind === "approval");
+  if (approvals.length > 0) return approvals.find(({ carriedFrom }) => carriedFrom !== undefined)?.carriedFrom;
+  return (await factOf(store, plan, "Spoiled")) === undefined ? follows : undefined;
 }
 
 /**
@@ -71,7 +83,7 @@ async function stepRestriction(
 
 /** An exception ends early if the calendar no longer names the group or role that granted it. */
 async function restrictionOf(store: GraphStore, plan: string, calendar: StoredCalendar): Promise<PlanRestriction> {
-  const granted = await store.condition(exceptionSubject(plan, calendar.name), EXCEPTION);
-  if (granted === undefined || !hasRight(calendar, granted.reason)) return { calendar };
+  const granted = await exceptionOf(store, plan, calendar.name);
+  if (granted === undefined || !hasRight(calendar, granted.code ?? "")) return { calendar };
   return { calendar, exemptUntil: Date.parse(granted.time) + EXCEPTION_MS };
 }

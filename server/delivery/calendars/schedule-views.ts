@@ -13,7 +13,7 @@ import { planWindow, isDeferred } from "../../base/stored/stored-plan.ts";
 import { zoneRulesWarnings } from "../../base/zone-rules.ts";
 import type { ZoneContext } from "../../inventory/server-context.ts";
 import { closedAt, exceptionHint, exceptionsBy } from "./exception-hints.ts";
-import { EXCEPTION, exceptionSubject, restrictedDevices, restrictionsOf } from "./restrictions.ts";
+import { exceptionOf, restrictedDevices, restrictionsOf } from "./restrictions.ts";
 import {
   type Schedule,
   type Slot,
@@ -56,7 +56,7 @@ export async function calendarFacts(
 ): Promise<Pick<PlanDetail, "schedule" | "exceptions" | "exceptionHint" | "exceptionsBy">> {
   const exceptions: NonNullable<PlanDetail["exceptions"]>[number][] = [];
   for (const { name } of await storedCalendars(store)) {
-    const granted = await store.condition(exceptionSubject(view.plan.plan, name), EXCEPTION);
+    const granted = await exceptionOf(store, view.plan.plan, name);
     if (granted !== undefined) exceptions.push({ calendar: name, message: granted.message });
   }
   const now = Date.now();

@@ -44,7 +44,7 @@ import { factOf } from "../../../graph/plans/plan-facts.ts";
 import { type ChangeReader, changeDetail, changeReader, changeSummary } from "./lifecycle/change-views.ts";
 import { isOpen, isUndecided } from "../../../plan/lifecycle/change.ts";
 import { mayLast } from "./decisions/change-approval.ts";
-import { keptWindow } from "./decisions/kept-window.ts";
+import { approvedWindow } from "./decisions/approved-window.ts";
 import { putDirectories } from "../../base/stored/put-directories.ts";
 import { originsLeftBehind } from "./origins-behind.ts";
 import { possibleApprovers } from "./decisions/possible-approvers.ts";
@@ -124,7 +124,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     outcomes,
     window: (at ?? until) === undefined ? undefined : { at, until },
     requestedWindow:
-      header.window ?? (view.state === PlanState.waiting ? await keptWindow(store, view.plan) : undefined),
+      header.window ?? (view.state === PlanState.waiting ? await approvedWindow(store, view.plan) : undefined),
     possibleApprovers: await unlessPruned(possibleApprovers(context, view)),
     mayLast: view.state === PlanState.waiting ? await mayLast(context, view.plan) : undefined,
     url: context.publicUrl && `${context.publicUrl}/console/plans/${plan}`,

@@ -36,7 +36,9 @@ export async function planRuns(context: RequestContext, view: PlanView): Promise
 
 async function storedRuns(store: GraphStore, view: PlanView): Promise<readonly StoredRun[]> {
   const { plan } = view.plan;
-  const approval = (await store.approvals(plan)).filter((entry) => entry.kind === "approval").at(-1);
+  const approval = (await store.approvals(plan))
+    .filter((entry) => entry.kind === "approval")
+    .findLast(({ isRenewal }) => !isRenewal);
   const { transitions, isComplete } = await store.planHistory(view, approval?.record ?? view.record);
   // Beyond a gap, the next transition may be the end of another run.
   const runs: StoredRun[] = isComplete && approval !== undefined ? startedBy(approval) : [];

@@ -64,7 +64,7 @@ export async function heldError(context: CiContext, holder: CiJob): Promise<Requ
     return conflict(
       ORIGIN_HELD,
       `plan ${plan} of pull request ${String(commit.pullRequest?.number)} is scheduled for ${window}`,
-      `update this branch once that pull request is applied and merged, or run: tenure plan withdraw ${plan}`,
+      `update this branch once that pull request is applied and merged, or run: tenure plan cancel ${plan}`,
     );
   }
   const verb = appliedCommits(context, directory).includes(commit.id) ? "is applied" : "is being applied";

@@ -126,8 +126,7 @@ async function approve(
   const comment = `Review by ${review.reviewer} at ${review.time ?? ""} of ${what} in ${commit.pullRequest?.url ?? ""}`;
   try {
     const credential = { kind: "review", id: commit.pullRequest?.url } as const;
-    const carry = context.approvalPolicy.lastingApprovals !== false;
-    const approval = { digest: header, comment, hold: "start" as const, carry, ...approvalTimes(job) };
+    const approval = { digest: header, comment, hold: "start" as const, ...approvalTimes(job) };
     await approvePlan(context, plan, approval, { approver: user, credential, preview });
     return undefined;
   } catch (error) {

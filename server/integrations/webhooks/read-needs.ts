@@ -34,7 +34,7 @@ export async function readNeeds(
 ): Promise<readonly Need[]> {
   const needs: Need[] = [];
   for (const observed of unfinished) {
-    needs.push(...attentionNeeds(observed));
+    needs.push(...attentionNeeds(observed), ...renewalNeeds(observed));
     for (const view of await plansToApprove(context, observed)) needs.push(...(await approvalNeeds(context, view)));
   }
   return needs;
@@ -46,6 +46,11 @@ function attentionNeeds({ change, situation }: ObservedChange): readonly Need[] 
   const toldBy = change.plans.map(({ id }) => id);
   const isEarly = nextActions(change, situation).some(({ kind }) => kind === "note");
   return [{ action: NEEDS_ATTENTION, plan: currentPlan(change).id, cause: reason, toldBy, isEarly }];
+}
+
+function renewalNeeds({ change, situation: { shortfall } }: ObservedChange): readonly Need[] {
+  if (shortfall === undefined) return [];
+  return [{ action: NEEDS_APPROVAL, plan: currentPlan(change).id, cause: shortfall, toldBy: [], isEarly: false }];
 }
 
 async function plansToApprove(

@@ -57,7 +57,7 @@ export async function removeDevice(store: GraphStore, idOrName: string, actor: s
 function refuseInUse({ name }: DeviceRecord, services: readonly string[], plans: readonly string[]): void {
   const uses = [
     { names: services, as: "targeted by", remedy: "remove it from the targets of these services" },
-    { names: plans, as: "in open plan", remedy: "finish or withdraw these plans" },
+    { names: plans, as: "in open plan", remedy: "finish or cancel these plans" },
   ].filter(({ names }) => names.length > 0);
   if (uses.length === 0) return;
   throw conflict(

@@ -23,6 +23,7 @@ import type { RequestContext } from "../../inventory/request-context.ts";
 import { RequestError } from "../../base/request-error.ts";
 import { refuseUnaccepted } from "../../inventory/policies/accepted-policies.ts";
 import { planForWorkflow } from "../../delivery/plans/plan-for-workflow.ts";
+import { openPlan } from "../../delivery/plans/lifecycle/open-plan.ts";
 
 export async function submitHostGoal(
   context: RequestContext,
@@ -77,7 +78,7 @@ export function hostGoalSteps(context: ServerContext): Pick<GraphActivities, "st
         operations: changes.length,
       };
       const stored = await planForWorkflow(context, record, { unreachable: 0 });
-      await store.putPlan({ plan: record, state: stored.nothingToDo ? PlanState.applied : PlanState.waiting });
+      await openPlan(store, record, stored.nothingToDo ? PlanState.applied : PlanState.waiting);
       return stored;
     },
 

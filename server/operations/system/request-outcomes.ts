@@ -30,6 +30,7 @@ const REFUSALS: ReadonlySet<string> = new Set([
   FailureType.refused,
   FailureType.notImported,
   FailureType.stale,
+  FailureType.pending,
   FailureType.unsupportedField,
   FailureType.invalidArgument,
   FailureType.failedPrecondition,

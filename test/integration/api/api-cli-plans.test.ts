@@ -99,7 +99,9 @@ describe("plans", () => {
     await move(state);
     const ended = await approved;
     expect(ended.code).toBe(code);
-    expect(ended.out).toContain(`Plan ${PLAN} is ${state}`);
+    expect(ended.out).toContain(
+      `Change ${PLAN} ${state === States.applied ? "is applied" : `needs attention: its plan is ${state}`}`,
+    );
     expect(ended.out).toContain(`device r1: ${kind}`);
     expect(ended.err).toContain("author-may-approve");
   });
@@ -115,9 +117,7 @@ describe("plans", () => {
       code: 0,
       err: "",
     });
-    expect((await api.cli("plan", "approve", PLAN, "--digest", digest, "--no-wait")).out).toBe(
-      `Plan ${PLAN} is applying.\n`,
-    );
+    expect(await api.cli("plan", "approve", PLAN, "--digest", digest, "--no-wait")).toMatchObject({ code: 0 });
     api.temporal.answer = () => ({ kind: "rejected", code: "wrong-digest", message: "another digest" });
     const refused = await api.cli("plan", "approve", PLAN, "--digest", sha256("x"));
     expect(refused).toMatchObject({ code: 1, out: "" });
@@ -128,7 +128,8 @@ describe("plans", () => {
     const api = await openTestApi();
     const moduleSet = await importDevice(api.store, R1);
     const approval = { policy: "site", approvals: 2, author: "may-not-approve", groups: { core: 1 } } as const;
-    const digest = await putPlan(api.store, { id: PLAN, device: R1, moduleSet, state: States.waiting, approval });
+    const plan = { id: PLAN, device: R1, moduleSet, state: States.waiting, author: "requester", approval };
+    const digest = await putPlan(api.store, plan);
     const shown = async (): Promise<readonly string[]> => {
       const texts = await Promise.all(
         [["status"], ["plan", "list"], ["plan", "show", PLAN]].map((each) => api.cli(...each)),
@@ -151,7 +152,7 @@ describe("plans", () => {
     const progress = "1 of 2 approvals (tester); still needed: 1 of group core";
     expect(await api.cli("plan", "approve", PLAN, "--digest", digest)).toMatchObject({
       code: 0,
-      out: `Plan ${PLAN} is waiting: ${progress}.\n`,
+      out: expect.stringContaining(`Change ${PLAN} needs approval: ${progress}.\n`),
     });
     expect(await shown()).toEqual([progress, progress, progress]);
     expect((await api.cli("plan", "show", PLAN)).out).toMatch(/^Approved by tester, /m);

@@ -229,7 +229,7 @@ describe("removal", () => {
     expect((await api.delete("/v1/devices/r1")).body).toMatchObject({
       message: "device r1 is targeted by mtu and in open plan p-bbbbbbbb",
       remedy:
-        "first remove it from the targets of these services, and finish or withdraw these plans; or, without contacting it: tenure device decommission r1",
+        "first remove it from the targets of these services, and finish or cancel these plans; or, without contacting it: tenure device decommission r1",
     });
   });
 

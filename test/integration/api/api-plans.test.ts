@@ -270,7 +270,7 @@ describe("decisions", () => {
     expect(body.approvals).toMatchObject([{ kind: "refusal", actor: "mallory", message: "another digest" }]);
   });
 
-  test.each(["reject", "withdraw", "apply", "cancel"] as const)(
+  test.each(["reject", "apply"] as const)(
     "%s: accepted, refused by the handler, and on a plan that ended",
     async (verb) => {
       const api = await openTestApi();
@@ -302,9 +302,9 @@ describe("decisions", () => {
     },
   );
 
-  test("a waiting plan whose workflow is gone can be withdrawn or rejected all the same, and an approval says so", async () => {
+  test("a waiting plan whose workflow is gone can be cancelled or rejected all the same, and an approval says so", async () => {
     for (const [verb, state] of [
-      ["withdraw", "withdrawn"],
+      ["cancel", "cancelled"],
       ["reject", "rejected"],
     ] as const) {
       const api = await openTestApi();
@@ -312,7 +312,7 @@ describe("decisions", () => {
       api.temporal.answer = () => ({ kind: "closed" });
       const approval = await api.post(`/v1/plans/${PLAN}/approve`, { digest });
       expect(approval).toMatchObject({ status: 409, body: { code: "wrong-state" } });
-      expect((approval.body as { message: string }).message).toContain(`tenure plan withdraw ${PLAN}`);
+      expect((approval.body as { message: string }).message).toContain(`tenure plan cancel ${PLAN}`);
       expect(await api.post(`/v1/plans/${PLAN}/${verb}`, { comment: "of another time" }, "carol")).toMatchObject({
         status: 200,
         body: { plan: PLAN, state },

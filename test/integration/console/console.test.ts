@@ -80,7 +80,7 @@ describePeer("console", missingChromium, () => {
     await page.getByLabel("Comment").fill("checked in the lab");
     await page.keyboard.press("Tab");
     const [sent] = await Promise.all([page.waitForRequest("**/approve"), page.keyboard.press("Enter")]);
-    expect(sent.postDataJSON()).toEqual({ digest, change: true, comment: "checked in the lab" });
+    expect(sent.postDataJSON()).toEqual({ digest, comment: "checked in the lab" });
     await expectStatus("applied");
     await expectText(card("Activity"), /Approved by approver1[^]*checked in the lab/u);
     expect(devices.map((device) => mtuOn(device))).toEqual(["9000", "9000", "9000"]);
@@ -248,7 +248,7 @@ describePeer("console", missingChromium, () => {
     await button("Submit for approval").click();
     await expectText(page.locator(".page-header"), "INC-7");
     await expectLiteral(card("Changes").locator(".delete"));
-    await button("Withdraw").click();
+    await button("Cancel the change").click();
     await expectStatus("cancelled");
 
     await link("Devices").click();

@@ -27,7 +27,11 @@ beforeAll(async () => {
   const policy = join(folder, "approvals.yaml");
   const rule = "{devices: [core-*], impact: [delete], approvals: 2}";
   await writeFile(policy, `{kind: approval-policy, name: core, author: may-approve, rules: [${rule}]}`);
-  site = await startSite({ transaction: { confirmWindow: 120, reserve: 2 }, config: { approval: { policy } } });
+  site = await startSite({
+    exactApprovals: true,
+    transaction: { confirmWindow: 120, reserve: 2 },
+    config: { approval: { policy } },
+  });
   site.atEnd(() => rm(folder, { recursive: true }));
 });
 afterAll(() => site.stop());

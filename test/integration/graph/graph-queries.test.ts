@@ -78,6 +78,7 @@ const READS: Readonly<Record<keyof typeof reads, Access>> = {
   REVISION_TIMES: scan("Revision"),
   REVISION_AT_TIME: scan("Revision"),
   PLANS: scan("Plan"),
+  CHANGE_EVENTS: scan("ChangeEvent"),
   APPROVALS: scan("Approval"),
   OUTCOME_SPANS: scan("Outcome"),
   OUTCOMES: "key",
@@ -109,7 +110,7 @@ const VALUES: Parameters = {
   newest: 9,
   time: "2030-01-01T00:00:00.000Z",
 };
-const NUMBERED = /:(?:Revision|Approval|Outcome) \{id: /;
+const NUMBERED = /:(?:Revision|ChangeEvent|Approval|Outcome) \{id: /;
 
 function parametersOf(statement: string): Parameters | undefined {
   const names = [...new Set([...statement.matchAll(/\$(\w+)/g)].map(([, name]) => name ?? ""))];
@@ -138,7 +139,7 @@ const NUMBERS: ReadonlySet<string> = new Set([
   "valid_to",
 ]);
 /** Tables whose key is a number. */
-const NUMBERED_NODES: ReadonlySet<NodeName> = new Set<NodeName>(["Revision", "Approval", "Outcome"]);
+const NUMBERED_NODES: ReadonlySet<NodeName> = new Set<NodeName>(["Revision", "ChangeEvent", "Approval", "Outcome"]);
 
 interface Plan {
   readonly text: string;

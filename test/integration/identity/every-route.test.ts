@@ -130,7 +130,6 @@ const AT_SITE: Readonly<Record<string, (site: string, lab: ScopedLab) => Request
   "POST /v1/plans/:plan/approve": onPlan("approve", { digest: "0".repeat(64) }),
   "POST /v1/plans/:plan/approval-signal": onPlan("approval-signal", { digest: "0".repeat(64) }),
   "POST /v1/plans/:plan/reject": onPlan("reject", { comment: "no" }),
-  "POST /v1/plans/:plan/withdraw": onPlan("withdraw"),
   "POST /v1/plans/:plan/lift": onPlan("lift"),
   "POST /v1/plans/:plan/except": onPlan("except", { reason: "outage" }),
   "POST /v1/plans/:plan/apply": onPlan("apply"),

@@ -97,10 +97,10 @@ test("a plan's actions follow its state and its maintenance window", async () =>
   const actions = (): Promise<PlanActions> => site.api.get(`/plans/${plan}/actions`);
   const allowed = async (): Promise<readonly string[]> =>
     Object.entries(await actions()).flatMap(([name, each]) => (typeof each === "object" && each.allowed ? name : []));
-  expect(await allowed()).toEqual(["reject", "withdraw", "cancel", "refresh"]);
+  expect(await allowed()).toEqual(["reject", "cancel", "refresh"]);
   await rawApi({ dataFolder: site.folder, actor: "bob" }).post(`/plans/${plan}/approve`, { digest, at: "+2h" });
   const { code, message } = await site.refusal(site.api.post(`/plans/${plan}/apply`, {}));
   expect(await actions()).toMatchObject({ state: "held", apply: { allowed: false, code, reason: message } });
-  await site.api.post(`/plans/${plan}/withdraw`, {});
+  await site.api.post(`/plans/${plan}/cancel`, {});
   expect(await allowed()).toEqual(["refresh"]);
 });

@@ -42,7 +42,7 @@ async function planPassword(password: string): Promise<PlanSummary> {
 }
 
 beforeAll(async () => {
-  site = await startSite({ engine: "temporal" });
+  site = await startSite({ exactApprovals: true, engine: "temporal" });
   [device] = await site.imported(["r1"], {
     modules: [...exampleModules(), { name: "vault.yang", text: VAULT }],
     initialConfigXml: vault("<password>imported</password><token>b</token><token>a</token>"),

@@ -40,7 +40,7 @@ beforeAll(async () => {
     return file;
   });
   const transaction = { confirmWindow: 180, reserve: 10, heartbeatTimeout: 10 };
-  site = await startSite({ engine: "temporal", transaction, config: { profiles } });
+  site = await startSite({ exactApprovals: true, engine: "temporal", transaction, config: { profiles } });
 });
 afterAll(async () => {
   await site.stop();

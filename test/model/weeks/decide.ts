@@ -11,14 +11,10 @@ export interface Decision {
 }
 
 /** The route answers for an approval without these terms. */
-const TERMS = ["carry", "at", "until"];
+const TERMS = ["at", "until"];
 
-function actionOf({
-  verb,
-  body,
-}: Decision): "approve" | "approveChange" | "cancel" | "continue" | "except" | "back" | undefined {
+function actionOf({ verb, body }: Decision): "approve" | "cancel" | "continue" | "except" | "back" | undefined {
   if (TERMS.some((term) => body[term])) return undefined;
-  if (body["change"]) return "approveChange";
   return body["back"] ? "back" : verb;
 }
 

@@ -59,10 +59,9 @@ export function isRequestedWindow({ lasts }: ChangeStep, value: string): boolean
 }
 
 /** An approval with only a start ends with its first window, so a step without an end gets a distant one. */
-export function windowTerms({ startsIn, lasts: stated }: ChangeStep, today: number): object {
-  const lasts = stated ?? (startsIn > 0 ? 300 : undefined);
+export function windowTerms({ startsIn, lasts = 300 }: ChangeStep, today: number): object {
   return {
     ...(startsIn > 0 && { at: openingOf(today + startsIn) }),
-    ...(lasts !== undefined && { until: timeOf(today + startsIn + lasts - 1, HOURS.closes) }),
+    until: timeOf(today + startsIn + lasts - 1, HOURS.closes),
   };
 }

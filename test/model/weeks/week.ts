@@ -51,6 +51,7 @@ export class Week {
   async run(steps: readonly WeekStep[]): Promise<void> {
     const model = this.#model;
     await this.#product.reset({ running: FIRST_NODES });
+    await this.#product.setLastingApprovals(true);
     this.#product.watchers.arePaused = true;
     this.#product.clearLogs();
     this.#beginDay(0);
@@ -159,7 +160,7 @@ export class Week {
     const answer = await this.#product.submit(route, request);
     expectNone(answer.kind !== "planned" && [JSON.stringify(answer)]);
     const { plan, digest } = answer.plan;
-    const refusal = await this.#post({ plan, verb: "approve", body: { digest, change: true } });
+    const refusal = await this.#post({ plan, verb: "approve", body: { digest } });
     expectNone(refusal !== undefined && [`the approval was refused: ${refusal}`]);
     const { state } = await this.#product.ended(plan);
     expectNone(state !== "applied" && [`the plan of ${route} is ${state}`]);
@@ -184,12 +185,13 @@ export class Week {
     const change = model.describe(step, value, plan);
     const asked = Object.fromEntries(Object.entries(change.shown).map(([place, old]) => [place, `${old} -> ${value}`]));
     expectNone(tableFaults("plan laws 1 and 3: the review", await reviewOf(this.#product, digest), asked));
-    const terms = isRequested ? { digest, change: step.carry } : { digest, carry: step.carry, ...window };
-    const refusal = await this.#post({ plan, verb: "approve", body: terms });
+    const terms = isRequested ? { digest } : { digest, ...window };
+    const approve = (): Promise<string | undefined> => this.#post({ plan, verb: "approve", body: terms });
+    const refusal = await this.#product.withApprovals({ isLasting: step.carry }, approve);
     if (refusal === undefined) return void model.changes.push(change);
     const isRight = refusal === "no-window" && !model.hasWindows(change);
     expectNone(!isRight && [`the approval was refused without a reason: ${refusal}`]);
-    await this.#product.api.post(`/plans/${plan}/withdraw`, {});
+    await this.#product.api.post(`/plans/${plan}/cancel`, {});
   }
 
   /** Returns the code of the refusal. */

@@ -28,16 +28,16 @@ async function runGuarded(lab: Lab, { command }: Hint, caller: Caller): Promise<
     const { code, out, err } = await lab.run(`TENURE_URL=${guarded.url} TENURE_TOKEN=${caller.token} ${command}`);
     if (guarded.verdict !== undefined) return guarded.verdict.refusal === undefined ? [] : [guarded.verdict.refusal];
     if (code !== ExitCode.ok && code !== ExitCode.drift) return [`it exits with ${code}: ${err || out}`];
-    for (const plan of guarded.plans) await withdraw(caller, plan);
+    for (const plan of guarded.plans) await cancel(caller, plan);
     return [];
   } finally {
     guarded.close();
   }
 }
 
-async function withdraw({ api }: Caller, plan: string): Promise<void> {
+async function cancel({ api }: Caller, plan: string): Promise<void> {
   const { state } = await api.call("GET /v1/plans/:plan", { params: { plan } });
-  if (state === "waiting") await api.call("POST /v1/plans/:plan/withdraw", { params: { plan }, body: {} });
+  if (state === "waiting") await api.call("POST /v1/plans/:plan/cancel", { params: { plan }, body: {} });
 }
 
 /** Without users, the reader has every role. */

@@ -105,7 +105,7 @@ async function refusalOf(api: ApiClient, request: Request): Promise<string | und
 async function actionRefusal(api: ApiClient, action: string, { params, body }: Request): Promise<string | undefined> {
   const input = { params: { plan: params["plan"] } };
   const actions = await api.call("GET /v1/plans/:plan/actions", input);
-  const { allowed, leadsTo, reason } = actions[body.change ? "approveChange" : body.back ? "back" : action];
+  const { allowed, leadsTo, reason } = actions[body.back ? "back" : action];
   if (!allowed || leadsTo === "stale") return reason ?? `${action} is not allowed`;
   const { digest } = await api.call("GET /v1/plans/:plan", input);
   return digest.startsWith(body.digest ?? "") ? undefined : `the plan's digest is ${digest}`;

@@ -42,7 +42,6 @@ const VERBS = [
   "plan approve",
   "plan apply",
   "plan reject",
-  "plan withdraw",
   "plan cancel",
   "show",
   "history",
@@ -120,7 +119,7 @@ test.each([
   ["an unknown option", ["status", "--frobnicate"]],
   ["a missing argument", ["device", "show"]],
   ["too many arguments", ["check", "r1"]],
-  ["a missing mandatory option", ["plan", "approve", "p-abcdefgh"]],
+  ["a missing mandatory option", ["plan", "reject", "p-abcdefgh"]],
   ["a prune without a time", ["history", "prune"]],
   ["a value outside its choices", ["plan", "create", "--direction", "sideways"]],
   ["options that exclude each other", ["show", "r1", "--revision", "1", "--at", "2030-01-01T00:00:00Z"]],
@@ -136,7 +135,7 @@ test.each([
 });
 
 test.each([
-  ["found by the parser", ["plan", "approve", "p-abcdefgh", "--json"]],
+  ["found by the parser", ["plan", "reject", "p-abcdefgh", "--json"]],
   ["found by the verb", ["import", "--json"]],
 ])("under --json a usage error %s is one JSON object on stderr", async (_name, argv) => {
   const { code, out, err } = await tenure(...argv);

@@ -83,12 +83,33 @@ describe("a change that a device has not saved", () => {
   });
 });
 
+describe("a recorded end", () => {
+  const ended = (status, ...plans) => ({ ...change(...plans), end: { status } });
+
+  test.each([
+    ["cancelled", "late"],
+    ["applied", "dropped"],
+  ])("stays %s when its device is %s by a later revision", (status, state) => {
+    const facts = ended(status, partial({ r2: state }));
+    expect([statusOf(facts, { now: NOW }).status, actionsOf(facts), awaitedDevices(facts, NOW)]).toEqual([
+      status,
+      [],
+      [],
+    ]);
+  });
+
+  test("withdraws the plans that still wait", () => {
+    expect(actionsOf(ended("applied", partial({ r2: "has" }), late("r2", "waiting")))).toEqual(["withdraw p2"]);
+  });
+});
+
 describe("a change with one plan", () => {
   const halt = (needs) => ({ halt: { needs, message: "it waits" } });
   rows([
     ["without an approval", [{ state: "waiting" }], "needs-approval"],
     ["stale before its first approval", [{ state: "waiting" }], "needs-approval", [], STALE],
     ["held", [{ state: "held", approvals: ONCE }], "scheduled"],
+    ["whose window has passed", [{ state: "waiting" }], "needs-attention", [], { lostWindow: "it ended" }],
     ["running", [{ state: "applying", approvals: ONCE }], "applying"],
     [
       "a procedure whose step differs",
@@ -205,8 +226,15 @@ describe("a partial plan", () => {
       "cancelled",
       ["withdraw p2"],
     ],
-    ["whose device got the change otherwise", [partial({ r2: "has" })], "applied"],
-    ["whose change was replaced on a device", [partial({ r2: "dropped" })], "cancelled"],
+    ["whose device got the change otherwise", [partial({ r2: "has" })], "applied", ["record-end p1"]],
+    ["whose change was replaced on a device", [partial({ r2: "dropped" })], "cancelled", ["record-end p1"]],
+    [
+      "whose approvals have lapsed",
+      [partial(down)],
+      "needs-approval",
+      ["catch-up p1 r2"],
+      { shortfall: "no such user" },
+    ],
     ["with a new plan for its device", [partial(down), late("r2", "waiting")], "pending", ["carry-approvals p2"]],
     [
       "whose device has another old value",

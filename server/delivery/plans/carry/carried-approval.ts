@@ -3,11 +3,10 @@ import { PlanState } from "../../../../contract/plan-state.ts";
 import { entriesFor } from "../../../../graph/documents/shared-documents.ts";
 import type { PlanView } from "../../../../graph/reads.ts";
 import { type TimedApproval, commonWindow } from "../../../../plan/approval/approval-window.ts";
-import { reasonsLine } from "../../../../plan/review/reason.ts";
 import type { CacheKind } from "../../../base/caches.ts";
 import { allowedSpan, earliest, planSchedule } from "../../calendars/schedule.ts";
 import type { ServerContext } from "../../../inventory/server-context.ts";
-import { approverStanding, lapsedApprovals } from "../decisions/approver-standing.ts";
+import { approverStanding } from "../decisions/approver-standing.ts";
 import { readSection } from "../../../base/stored/plan-document.ts";
 import { planContents, planWindow, revisionBody } from "../../../base/stored/stored-plan.ts";
 import { changeParts, readPart } from "./change-parts.ts";
@@ -19,6 +18,8 @@ import { planIn } from "../../../../plan/lifecycle/change.ts";
 import { whyNotCarried } from "../../../../plan/lifecycle/carrying.ts";
 import { whyNotLasting } from "../decisions/change-approval.ts";
 import { timestampText } from "../../../../plan/text/time-text.ts";
+import { approvalShortfall } from "../decisions/renewal.ts";
+import { missingTargets } from "./missing-targets.ts";
 
 type CarriedApproval =
   | { readonly kind: "carried"; readonly times: TimedApproval; readonly from: string }
@@ -37,7 +38,7 @@ export async function carriedApproval(
   const { store } = context;
   const earlier = view.plan.isAutomatic ? await store.plan(view.plan.follows ?? "") : undefined;
   const approvals = earlier === undefined ? [] : await approvalsOf(store, earlier.plan.plan);
-  const own = approvals.find((each) => each.approver === approver);
+  const own = approvals.findLast((each) => each.approver === approver);
   if (earlier === undefined || own === undefined)
     return { kind: "refused", message: `${approver} has no approval that plan ${view.plan.plan} can take over` };
   const message = await carryObstacle(context, earlier, view);
@@ -60,8 +61,11 @@ export async function carryObstacle(
   const obstacle =
     whyNotCarried(change, before, plan, { now: Date.now(), zone: context.timeZone }) ??
     (await whyNotLasting(context, view.plan)) ??
-    (plan.lateDevice === undefined ? await endedWindow(context, earlier) : await anyLapsed(context, earlier));
-  return obstacle ?? ((await differences(context, earlier, view)).join("; ") || undefined);
+    (plan.lateDevice === undefined
+      ? await endedWindow(context, earlier)
+      : (await approvalShortfall(context, earlier, [plan.lateDevice]))?.message);
+  if (obstacle !== undefined) return obstacle;
+  return (await differences(context, earlier, view)).join("; ") || missingTargets(context, view.plan);
 }
 
 /** The new plan must not move to a later window than the one in which the earlier plan was due. */
@@ -69,11 +73,6 @@ async function endedWindow({ store, timeZone }: ServerContext, earlier: PlanView
   const due = allowedSpan(await planWindow(store, earlier.plan.plan), Date.parse(earlier.latest.time));
   const end = earliest((await planSchedule(store, earlier.plan, due))[0])?.span.until ?? Infinity;
   return end <= Date.now() ? `the window of that plan ended at ${timestampText(end, timeZone)}` : undefined;
-}
-
-/** The plan of one device may need fewer approvals than the change did. */
-async function anyLapsed(context: ServerContext, earlier: PlanView): Promise<string | undefined> {
-  return reasonsLine(await lapsedApprovals(context, earlier)) || undefined;
 }
 
 /** The documents of a plan never change, so two plans are compared once. The other checks are repeated for each approval. */

@@ -12,13 +12,17 @@ import { knownStaleness } from "../staleness/plan-staleness.ts";
 import { carryObstacle } from "./carried-approval.ts";
 import { type Approval, approvalsOf } from "../lifecycle/read-change.ts";
 import { recordFact } from "../../../../graph/plans/plan-facts.ts";
+import { presentApprovals } from "../decisions/approver-standing.ts";
 
 export async function carryOver(context: RequestContext, view: PlanView): Promise<void> {
   const { store } = context;
   const { plan, follows = "", lateDevice } = view.plan;
   const earlier = await findPlan(store, follows);
   const given = new Set((await approvalsOf(store, plan)).map(({ approver }) => approver));
-  const missing = (await approvalsOf(store, follows)).filter(({ approver }) => !given.has(approver));
+  // Others may have renewed the approvals that a pending change has lost.
+  const offered =
+    lateDevice === undefined ? await approvalsOf(store, follows) : (await presentApprovals(context, earlier)).approvals;
+  const missing = offered.filter(({ approver }) => !given.has(approver));
   const obstacle = (await carryObstacle(context, earlier, view)) ?? (await lateStaleness(context, view));
   const refusals = obstacle === undefined ? await approveAgain(context, view, missing) : [obstacle];
   // A plan that lacked approvals before goes on collecting them. That of a late device had all it needed.

@@ -10,11 +10,12 @@ import type { RevisionBody } from "../../../../services/desired-state.ts";
 import { teamOf } from "../../../../services/teams/touched-services.ts";
 import { ownershipMode } from "../../changes/ownership-only.ts";
 import { RefusedError } from "../../../base/refused-error.ts";
-import { planContents } from "../../../base/stored/stored-plan.ts";
+import { planContents, planParts } from "../../../base/stored/stored-plan.ts";
 import { planRequirement } from "./plan-requirement.ts";
 import type { ConsentContext } from "./touched-teams.ts";
 import type { Reason } from "../../../../plan/review/reason.ts";
 import { sectionsInUse } from "../../../inventory/dialects/present-section.ts";
+import type { PlanHeader } from "../../../../plan/documents/plan-document.ts";
 
 type PolicyContext = ConsentContext & { readonly approvalPolicy?: ApprovalPolicy };
 
@@ -35,6 +36,31 @@ export async function requirementInputs({ store, approvalPolicy }: PolicyContext
   if (policy === undefined) return "";
   const devices = policy.rules.some((rule) => rule.devices !== undefined) ? await store.devices() : [];
   return digestOf(JSON.stringify([policy, devices.map(({ name, labels }) => [name, labels])]));
+}
+
+/** What the present policy asks for these devices (ids) of a committed plan. Undefined if that cannot be more than before. */
+export async function presentRequirement(
+  context: PolicyContext,
+  record: PlanRecord,
+  devices: readonly string[],
+): Promise<PlanHeader["approval"] | undefined> {
+  const policy = demandingPolicy(context.approvalPolicy);
+  if (policy === undefined) return undefined;
+  const { sections, unreachable, body, options } = (await planParts(context.store, record)) ?? {};
+  const asked = planRequirement(context, policy, {
+    direction: record.direction,
+    sections: await sectionsInUse(context, entriesFor(sections ?? [], devices)),
+    unreachable: entriesFor(unreachable ?? [], devices),
+    // Its services are stored already.
+    body: body && { ...body, devices: entriesFor(body.devices, devices), services: [], statuses: [], definitions: [] },
+    isOwnershipOnly: false,
+    stateCheck: options?.stateCheck,
+  });
+  // The plan of each device is then refused, with that message.
+  return asked.then(
+    ({ approval }) => approval,
+    (error: unknown) => (error instanceof RefusedError ? undefined : Promise.reject(error as Error)),
+  );
 }
 
 export async function raisedRequirement(

@@ -22,7 +22,6 @@ import { type CountedApproval, judgeApproval } from "./judge-approval.ts";
 import { type Refusal, refusal } from "./refusal.ts";
 import { approvalsOf } from "../lifecycle/read-change.ts";
 import { areLasting } from "../../../../plan/lifecycle/lasting-approvals.ts";
-import { recordFact } from "../../../../graph/plans/plan-facts.ts";
 
 export function approvalSteps(
   context: ServerContext,
@@ -59,9 +58,9 @@ export function approvalSteps(
 type Answer = Awaited<ReturnType<GraphActivities["journalApproval"]>>;
 
 async function takeApproval(context: ServerContext, view: PlanView, approve: ApproveArgs): Promise<Answer> {
-  const { approver, hold, at, until, carry, change, isCarried } = approve;
+  const { approver, hold, at, until, change, isCarried } = approve;
   const isUser = context.access?.hasUsers() === true;
-  const request = { approver, isUser, hold, at, until, carry, change, isCarried, ...statedSource(approve) };
+  const request = { approver, isUser, hold, at, until, isCarried, isExact: change !== true, ...statedSource(approve) };
   const judgement = await judgeApproval(context, view, request);
   if (judgement.kind === "refused") return judgement;
   const refused = judgement.kind === "counts" ? await record(context.store, view, approve, judgement) : undefined;
@@ -77,11 +76,11 @@ async function record(
 ): Promise<Refusal | undefined> {
   const { digest, approver, comment } = approve;
   if (conditionOf(terms) !== undefined || waits) expectHold(store, plan);
-  if (terms.carry) await recordFact(store, plan, "OutlastsPause", "");
   const given = { plan, digest, approver, comment, ...terms, groups: as.groups, teamsOnly: as.teamsOnly };
   try {
     await store.recordApproval({
       ...given,
+      outlastsPause: terms.carry,
       isDeferred: waits,
       ...statedSource(approve),
       key: `approve/${plan}/${approver}`,

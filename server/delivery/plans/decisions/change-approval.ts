@@ -1,4 +1,4 @@
-/** The approval of a change, as `tenure approve` and the console give it. */
+/** How long an approval lasts, and for which plans. */
 import type { PlanRecord } from "../../../../graph/journal/plan-record.ts";
 import type { PlanView } from "../../../../graph/reads.ts";
 import type { GraphStore } from "../../../../graph/store.ts";

@@ -9,7 +9,7 @@ import { workflowId } from "../../../../contract/workflows.ts";
 import { canonicalJson, digestOf } from "../../../../graph/canonical-json.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import type { RequestContext } from "../../../inventory/request-context.ts";
-import { RequestError, badRequest, conflict } from "../../../base/request-error.ts";
+import { RequestError, conflict } from "../../../base/request-error.ts";
 import { findPlan } from "../find-plan.ts";
 import { moveWarnings } from "../moved-services.ts";
 import { endOrphan, orphanText } from "./orphans.ts";
@@ -17,7 +17,13 @@ import { type DecisionSource, sourceOf } from "../../../../contract/decision-sou
 import { mergeInsteadOfRefresh } from "../../commits/diverged.ts";
 import { waitsFor } from "../plan-views.ts";
 import { isOpen, isUndecided } from "../../../../plan/lifecycle/change.ts";
-import { automaticSuccessor, lateDevicesOf, latePlansOf } from "../lifecycle/plan-questions.ts";
+import {
+  automaticSuccessor,
+  dueDeviceIds,
+  plansBehind,
+  lateDevicesOf,
+  latePlansOf,
+} from "../lifecycle/plan-questions.ts";
 import { approvalsOf } from "../lifecycle/read-change.ts";
 import { areLasting } from "../../../../plan/lifecycle/lasting-approvals.ts";
 import { approverOfPlan, endFact, recordFact, factOf } from "../../../../graph/plans/plan-facts.ts";
@@ -29,11 +35,12 @@ import { isOutOfSpace } from "../../../../graph/disk/free-space.ts";
 import { exceptionNotices } from "../../calendars/schedule-views.ts";
 import { rivalHoldWarning } from "../holds/rival-holds.ts";
 import { readTimes } from "../../changes/read-window.ts";
-import { earlierDigest, whyNotLasting } from "./change-approval.ts";
+import { earlierDigest } from "./change-approval.ts";
 import { timesOf } from "../../../../plan/approval/requested-window.ts";
 import { readHeader } from "../../../base/stored/plan-document.ts";
 import { unlessPruned } from "../../../base/stored/stored-plan.ts";
 import { timestampText } from "../../../../plan/text/time-text.ts";
+import { approvalShortfall, renewApproval } from "./renewal.ts";
 
 type Decision =
   | { readonly name: "approve"; readonly args: ApproveArgs }
@@ -53,15 +60,13 @@ type Approver = DecisionSource & {
 async function approvalArgs(
   context: RequestContext,
   reviewed: PlanView,
-  { digest, comment, hold, at, until, carry, change, waitForDevices }: ApproveRequest,
+  { digest, comment, hold, at, until, waitForDevices }: ApproveRequest,
   by: Approver,
 ): Promise<ApproveArgs> {
   const record = reviewed.plan;
   const requested = (await unlessPruned(readHeader(context.store, record.digest)))?.window;
   const window = readTimes({ at, until }, context.timeZone, requested && timesOf(requested).at);
-  const exact = carry === true ? await whyNotLasting(context, record) : undefined;
-  if (exact !== undefined) throw badRequest(`${exact}; approve it without --carry`);
-  const earlier = change === true ? await earlierDigest(context, reviewed, digest) : undefined;
+  const earlier = await earlierDigest(context, reviewed, digest);
   // The workflow refuses and records any other digest.
   const isKnown = earlier !== undefined || record.digest.startsWith(digest);
   if (isKnown) await recordReview(context.store, approverOfPlan(record.plan, by.approver), earlier ?? by.preview);
@@ -71,15 +76,18 @@ async function approvalArgs(
     comment,
     hold,
     ...window,
-    ...(carry === true && { carry }),
-    ...(change === true && { change }),
+    change: true,
     waitForDevicesMs: waitForDevices,
     ...sourceOf(by),
   };
 }
 
 /** An approval covers only the drift that its approver saw. `seen` is undefined for the plan itself. */
-async function recordReview(store: GraphStore, key: string, seen: string | undefined): Promise<void> {
+async function recordReview(
+  store: GraphStore,
+  key: ReturnType<typeof approverOfPlan>,
+  seen: string | undefined,
+): Promise<void> {
   if ((await factOf(store, key, "ReviewedAs")) === seen) return;
   await endFact(store, key, "ReviewedAs");
   if (seen !== undefined) await recordFact(store, key, "ReviewedAs", seen);
@@ -105,6 +113,8 @@ export async function approvePlan(
 ): Promise<DecisionAnswer> {
   const reviewed = await findPlan(context.store, plan);
   const args = await approvalArgs(context, reviewed, request, by);
+  const due = await dueDeviceIds(context.store, reviewed);
+  if (due.length > 0) return renew(context, reviewed, due, args);
   const { removing } = await moveWarnings(context.store, reviewed.plan.body);
   const reply = await decide(context, plan, { name: Message.approve, args });
   // A repeated approval gets the first reply, so the current state comes from the journal.
@@ -125,6 +135,19 @@ export async function approvePlan(
   };
 }
 
+/** The plan's workflow has ended, and that of its change reads the journal. */
+async function renew(
+  context: RequestContext,
+  view: PlanView,
+  devices: readonly string[],
+  args: ApproveArgs,
+): Promise<DecisionAnswer> {
+  const { plan } = view.plan;
+  const refused = await renewApproval(context, view, devices, args);
+  if (refused !== undefined) return refuse(context.store, plan, { name: Message.approve, args }, refused);
+  return { plan, state: view.state, waitsFor: (await approvalShortfall(context, view, devices))?.message };
+}
+
 export async function decide(context: RequestContext, plan: string, decision: Decision): Promise<DecisionAnswer> {
   const { store } = context;
   const view = await findPlan(store, plan);
@@ -135,7 +158,7 @@ export async function decide(context: RequestContext, plan: string, decision: De
     return refuse(store, plan, decision, judgement);
 
   if (decision.name === Message.cancel && view.state === PlanState.applying) return stopRun(context, plan, decision);
-  const answer = await send(context, plan, decision);
+  const answer = await send(context, plan, decision, decision.name === Message.cancel && isUndecided(view));
   if (await dismisses(store, view, decision))
     await recordFact(store, plan, "Cancelled", cancelText(decision, context.timeZone)).catch(unlessOutOfSpace);
   return answer;
@@ -159,11 +182,11 @@ function unlessOutOfSpace(error: unknown): void {
   if (!isOutOfSpace(error)) throw error;
 }
 
-/** Whether an accepted decision on a plan that has not started gives its change up. Only a cancel has no record of who did. */
+/** Whether an accepted decision gives up a change that needed attention because it had lost its workflow. */
 async function dismisses(store: GraphStore, view: PlanView, decision: Decision): Promise<boolean> {
   if (decision.name === Message.approve || decision.name === Message.apply) return false;
   if (!isUndecided(view) || decision.isAutomatic === true) return false;
-  return decision.name === Message.cancel || (await factOf(store, view.plan.plan, "Interrupted")) !== undefined;
+  return (await factOf(store, view.plan.plan, "Interrupted")) !== undefined;
 }
 
 function isWrongOpenState(view: PlanView, { code }: Refusal): boolean {
@@ -185,7 +208,7 @@ async function giveUp(context: RequestContext, view: PlanView, decision: Decisio
   const { plan } = view.plan;
   // It was open when data was lost, and recovery ends it.
   if (view.state === PlanState.applied || view.state === PlanState.applying) return { plan, state: view.state };
-  const late = (await lateDevicesOf(store, view)).map(({ name }) => name);
+  const late = await lateDevicesOf(store, view);
   if (areLasting(await approvalsOf(store, plan)))
     await recordFact(store, plan, "Stopped", cancelText(decision, context.timeZone));
   await recordFact(store, plan, "Cancelled", cancelText(decision, context.timeZone));
@@ -193,8 +216,10 @@ async function giveUp(context: RequestContext, view: PlanView, decision: Decisio
   const notice =
     late.length === 0
       ? `The change of plan ${plan} is cancelled`
-      : `${namesText(late)} will no longer get the change of plan ${plan}`;
-  return { plan, state: view.state, notice };
+      : `${namesText(late.map(({ name }) => name))} will no longer get the change of plan ${plan}`;
+  const behind = await plansBehind(store, view, late);
+  const warning = `. Later changes are pending there, and may depend on it: ${namesText(behind)}`;
+  return { plan, state: view.state, notice: behind.length === 0 ? notice : notice + warning };
 }
 
 /** A refusal means that the plan has moved on. */
@@ -204,10 +229,29 @@ export async function decideIfOpen(context: RequestContext, plan: string, decisi
   });
 }
 
-async function send({ store, temporal }: RequestContext, plan: string, decision: Decision): Promise<DecisionAnswer> {
+/** `isUnstarted`: a cancel that ends the plan at once, in a record that names the person. */
+async function send(
+  context: RequestContext,
+  plan: string,
+  decision: Decision,
+  isUnstarted = false,
+): Promise<DecisionAnswer> {
+  const { store, temporal } = context;
   const { name, args } = decision;
-  const updateId = await updateIdOf(store, plan, decision);
-  const update = await temporal.update({ id: workflowId.planAndApply(plan), name, updateId, args });
+  const message: Decision =
+    isUnstarted && decision.name === Message.cancel
+      ? { name: Message.withdraw, args: { ...decision.args, isCancel: true } }
+      : decision;
+  const updateId = await updateIdOf(store, plan, message);
+  const update = await temporal.update({
+    id: workflowId.planAndApply(plan),
+    name: message.name,
+    args: message.args,
+    updateId,
+  });
+  // It has started meanwhile.
+  if (isUnstarted && update.kind === "answered" && update.answer.kind === "refused")
+    return stopRun(context, plan, decision);
   switch (update.kind) {
     case "answered": {
       const { answer: reply } = update;

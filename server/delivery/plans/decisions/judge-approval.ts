@@ -20,11 +20,11 @@ import { type Refusal, refusal } from "./refusal.ts";
 import { insideWindow, timesOf } from "../../../../plan/approval/requested-window.ts";
 import { readHeader } from "../../../base/stored/plan-document.ts";
 import { defaultExpiry, whyNotLasting } from "./change-approval.ts";
-import { keptWindow } from "./kept-window.ts";
+import { approvedWindow } from "./approved-window.ts";
 
 export interface ApprovalRequest extends Approver, WindowRequest {
-  readonly carry?: boolean | undefined;
-  readonly change?: boolean | undefined;
+  /** It does not last, whatever the policy allows. */
+  readonly isExact?: boolean;
   /** Tenure passes it on from the plan that this one follows. */
   readonly isCarried?: boolean | undefined;
 }
@@ -86,29 +86,23 @@ async function termsOf(
   }
   const window = await boundWindow(context, view, await withKeptWindow(context, view, request), times);
   if ("kind" in window) return window;
-  const asksToLast = request.carry === true || request.change === true;
-  const lasts = asksToLast && (await whyNotLasting(context, view.plan)) === undefined;
-  const needsExpiry = (request.change === true || window.at !== undefined) && window.until === undefined;
+  const lasts = request.isExact !== true && (await whyNotLasting(context, view.plan)) === undefined;
   const timed = timedApproval(window, times);
-  const expires = needsExpiry
-    ? Math.min(
-        timed.expires ?? Infinity,
-        await defaultExpiry(context.store, view.plan, window, commonWindow(times.earlier)),
-      )
-    : timed.expires;
+  const until = window.until ?? (await defaultExpiry(context.store, view.plan, window, commonWindow(times.earlier)));
+  const expires = Math.min(timed.expires ?? Infinity, until);
   return { ...timed, expires, carry: lasts || undefined, carriedFrom: undefined };
 }
 
-/** An approval of the change that states no time has the window that was approved for the plan before this one. */
+/** An approval that states no time has the window that was approved for the plan before this one. */
 async function withKeptWindow(
   { store }: ServerContext,
   { plan }: PlanView,
   request: ApprovalRequest,
 ): Promise<WindowRequest> {
   const statesTime = (request.at ?? request.until) !== undefined || request.hold === "hold";
-  if (request.change !== true || statesTime) return request;
+  if (statesTime) return request;
   if ((await readHeader(store, plan.digest)).window !== undefined) return request;
-  const kept = await keptWindow(store, plan);
+  const kept = await approvedWindow(store, plan);
   return kept === undefined ? request : { hold: request.hold, ...timesOf(kept) };
 }
 

@@ -48,9 +48,9 @@ async function judgeApply(context: ServerContext, view: PlanView): Promise<Decis
   return refusal("bad-window", `plan ${plan} is approved only ${windowText(window, context.timeZone)}`);
 }
 
-/** Either decision stops a change that Tenure would continue. A cancel also dismisses one that needs attention. */
+/** A cancel stops a change that Tenure would continue, and dismisses one that needs attention. */
 async function mayGiveUp(store: GraphStore, view: PlanView, name: DecisionName): Promise<boolean> {
-  if (name !== "cancel" && name !== "withdraw") return false;
+  if (name !== "cancel") return false;
   // Scripts end the open plans after a restore, which the server does itself.
   if (await isEndedByLoss(store, view.plan.plan)) return true;
   if (!FINAL_PLAN_STATES.has(view.state) || view.state === PlanState.applied || view.plan.step !== undefined)
@@ -60,5 +60,5 @@ async function mayGiveUp(store: GraphStore, view: PlanView, name: DecisionName):
   if (plan === undefined) return false;
   const now = Date.now();
   if (awaitsReplacement(change, plan) || lateDevices(change, plan, { now }).length > 0) return true;
-  return name === "cancel" && currentPlan(change) === plan && statusOf(change, { now }).status === "needs-attention";
+  return currentPlan(change) === plan && statusOf(change, { now }).status === "needs-attention";
 }

@@ -39,9 +39,8 @@ export async function endOrphan(
 
 export function orphanText(store: GraphStore, view: PlanView): string {
   const { plan } = view.plan;
-  const canCancel = isExporting(view) || isBetweenTransactions(store, view);
-  const command = isUndecided(view) ? "withdraw" : canCancel ? "cancel" : undefined;
-  const advice = command === undefined ? "" : `; ${command} it (tenure plan ${command} ${plan}) and make it again`;
+  const canCancel = isUndecided(view) || isExporting(view) || isBetweenTransactions(store, view);
+  const advice = canCancel ? `; cancel it (tenure plan cancel ${plan}) and make it again` : "";
   return `plan ${plan} is ${view.state}, and its workflow has ended${advice}`;
 }
 

@@ -21,6 +21,8 @@ import { RequestError } from "../../../base/request-error.ts";
 import { judgeException } from "../../calendars/exceptions.ts";
 import { isPersonalRefusal } from "../../../../plan/approval/personal-refusals.ts";
 import { approvalAdvice } from "./approval-advice.ts";
+import { dueDeviceIds } from "../lifecycle/plan-questions.ts";
+import { judgeRenewal } from "./renewal.ts";
 
 const ALLOWED: PlanAction = { allowed: true };
 
@@ -28,7 +30,7 @@ function refused({ code, message }: { readonly code: string; readonly message: s
   return { allowed: false, code, reason: message };
 }
 
-function actionOf(judgement: DecisionJudgement | RetryScope): PlanAction {
+function actionOf(judgement: DecisionJudgement | RetryScope | { readonly kind: "counts" }): PlanAction {
   return judgement.kind === "refused" ? refused(judgement) : ALLOWED;
 }
 
@@ -54,18 +56,20 @@ export async function planActions(
     const message = `${actor} needs the role admin to ${name} a plan that switches credentials`;
     return refused({ code: "forbidden", message });
   };
-  const decision = (name: "reject" | "withdraw" | "cancel"): Promise<PlanAction> =>
+  const decision = (name: "reject" | "cancel"): Promise<PlanAction> =>
     withRole(name, async () => actionOf(await judgeDecision(context, view, name)));
   const continuing = (back?: true): Promise<PlanAction> =>
     withRole("continue", async () => {
       const refusal = await whyNotContinue(store, view, { actor, back, zone: context.timeZone });
       return refusal === undefined ? ALLOWED : refused(refusal);
     });
-  const approval = (change?: true): Promise<PlanAction> =>
+  const approval = (): Promise<PlanAction> =>
     withRole("approve", async () => {
+      const request = { approver: actor, isUser: isUser(caller), credential, hold: "start" } as const;
+      const due = await dueDeviceIds(store, view);
+      if (due.length > 0) return actionOf(await judgeRenewal(context, view, due, request));
       const asked = await judgeDecision(context, view, "approve");
       if (asked.kind === "refused") return refused(asked);
-      const request = { approver: actor, isUser: isUser(caller), credential, hold: "start", change } as const;
       const judgement = await judgeApproval(context, view, request);
       if (judgement.kind === "repeat") return refused({ code: "already-approved", message: judgement.message });
       if (judgement.kind === "refused") return refused(judgement);
@@ -73,17 +77,15 @@ export async function planActions(
         judgement.terms.carry === true && line.isSuperseded !== true && (await mayLast(context, view.plan));
       return (isPlannedAgain ? undefined : endingStale(line)) ?? { allowed: true, leadsTo: judgement.leadsTo };
     });
-  const approveChange = await approval(true);
-  const needsAdvice = isPersonalRefusal(approveChange.code);
+  const approve = await approval();
+  const needsAdvice = isPersonalRefusal(approve.code);
   return {
     ...(view.plan.isProcedure && { continue: await continuing(), back: await continuing(true) }),
     plan: line.plan,
     state,
-    approve: await approval(),
-    approveChange,
+    approve,
     approvalAdvice: needsAdvice ? await unlessPruned(approvalAdvice(context, view, actor)) : undefined,
     reject: await decision("reject"),
-    withdraw: await decision("withdraw"),
     apply: await withRole("apply", async () => {
       const action = actionOf(await judgeDecision(context, view, "apply"));
       return (action.allowed ? endingStale(line) : undefined) ?? action;
@@ -108,10 +110,7 @@ export async function planActions(
   };
 }
 
-type ActionName = Exclude<
-  keyof PlanActions,
-  "plan" | "state" | "back" | "approveChange" | "approvalAdvice" | "needsWindow"
->;
+type ActionName = Exclude<keyof PlanActions, "plan" | "state" | "back" | "approvalAdvice" | "needsWindow">;
 
 async function hasNextCredentials({ store }: RequestContext, { plan }: PlanView): Promise<boolean> {
   if (plan.direction === "export") return false;

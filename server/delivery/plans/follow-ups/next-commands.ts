@@ -10,14 +10,16 @@ import type { PlanView } from "../../../../graph/reads.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import { mergeInsteadOfRefresh } from "../../commits/diverged.ts";
 import { procedureCommands } from "../../procedures/continue-procedure.ts";
-import type { GoalContext } from "../staleness/changed-goals.ts";
+import type { ServerContext } from "../../../inventory/server-context.ts";
+import { approvalShortfall } from "../decisions/renewal.ts";
+import { dueDeviceIds } from "../lifecycle/plan-questions.ts";
 
 type PlanFacts = Pick<PlanDetail, "outcomes" | "staleBecause" | "revision"> & Pick<PlanSummary, "change">;
 
 const UNSENT: readonly PlanState[] = [PlanState.stale, PlanState.expired, PlanState.failed, PlanState.aborted];
 
 export async function nextCommands(
-  context: GoalContext,
+  context: ServerContext,
   view: PlanView,
   facts: PlanFacts,
 ): Promise<readonly NextCommand[] | undefined> {
@@ -27,6 +29,16 @@ export async function nextCommands(
   if (step !== undefined) return [{ purpose: "see its procedure", command: `tenure plan show ${step.procedure}` }];
   const ofProcedure = isProcedure ? await procedureCommands(store, view) : undefined;
   if (ofProcedure !== undefined) return ofProcedure.length === 0 ? undefined : ofProcedure;
+  const current = facts.change?.plan ?? view.plan.plan;
+  if (
+    current !== view.plan.plan &&
+    [...UNSENT, PlanState.cancelled].includes(view.state) &&
+    view.plan.lateDevice === undefined
+  )
+    return [{ purpose: "see the plan in which the change continues", command: `tenure plan show ${current}` }];
+  if ((await store.planIndex()).endOf(view.plan) !== undefined) return undefined;
+  const renewal = facts.change?.status === "needs-approval" ? await renewalCommands(context, view) : undefined;
+  if (renewal !== undefined) return renewal;
   const isUnsent = UNSENT.includes(view.state) || facts.staleBecause !== undefined;
   const merge = isUnsent ? await mergeInsteadOfRefresh(store, view) : undefined;
   if (merge !== undefined) return [merge];
@@ -58,6 +70,19 @@ export async function nextCommands(
       ? [{ purpose: "undo it", command: `tenure plan revert ${plan}` }]
       : []),
   ];
+}
+
+/** Undefined unless it is pending, and its approvals have lapsed. */
+async function renewalCommands(context: ServerContext, view: PlanView): Promise<readonly NextCommand[] | undefined> {
+  const { plan, digest } = view.plan;
+  const due = await dueDeviceIds(context.store, view);
+  const shortfall = due.length === 0 ? undefined : await approvalShortfall(context, view, due);
+  if (shortfall === undefined) return undefined;
+  const approve = {
+    purpose: "approve it for the remaining devices",
+    command: `tenure approve ${plan} --digest ${digest}`,
+  };
+  return [...(shortfall.open ? [approve] : []), { purpose: "stop trying", command: `tenure plan cancel ${plan}` }];
 }
 
 /** A retry sends the same operations. One rejection aborts an all-or-nothing plan again. */

@@ -31,6 +31,7 @@ import { stepRefusal } from "../../procedures/continue-procedure.ts";
 import { followProcedure } from "../../procedures/start-procedure.ts";
 import { type Refusal, refusal } from "../decisions/refusal.ts";
 import { nextOccurrence, readWindow } from "../../changes/read-window.ts";
+import { approvedWindow } from "../decisions/approved-window.ts";
 
 /** Paths travel in workflow payloads. */
 const MAX_PATHS = 200;
@@ -50,7 +51,10 @@ export async function refreshPlan(
   const { digest } = view.plan;
   const follows = { kind: "refresh", plan } as const;
   const { scope, proposal, policy, window: requested } = await readHeader(store, digest);
-  const window = requested && nextOccurrence(requested, context.timeZone);
+  // A move edits the window that the change has now, whoever set it.
+  const approved =
+    (permissions.at ?? permissions.until) === undefined ? undefined : await approvedWindow(store, view.plan);
+  const window = approved ?? (requested && nextOccurrence(requested, context.timeZone));
   if (scope.kind === "host" && proposal !== undefined) {
     const source = { kind: "host", host: scope.host, goal: proposal, devices: [] } as const;
     return startPlan(context, {

@@ -21,6 +21,7 @@ import { isWindowLost } from "../../../../contract/lost-window.ts";
 import { lastingQuarantine } from "../../../inventory/transactions/quarantined.ts";
 import { catchesUp } from "../../../../plan/lifecycle/late-devices.ts";
 import { lateDevicesOf } from "../lifecycle/plan-questions.ts";
+import { approvalsOf } from "../lifecycle/read-change.ts";
 
 /** `late`: the plan has no operations for these devices. They catch up with plans of their own. */
 export type RetryScope = { readonly kind: "devices" | "late"; readonly devices: readonly string[] } | Refusal;
@@ -32,6 +33,10 @@ export function continuesProcedure({ plan, state }: PlanView): boolean {
 
 /** `named` holds device ids; none means every device that failed. */
 export async function judgeRetry(context: GoalContext, view: PlanView, named: readonly string[]): Promise<RetryScope> {
+  // A renewed approval covers the plans of late devices, and not another run of this one.
+  const isRenewed = (await approvalsOf(context.store, view.plan.plan)).some(({ isRenewal }) => isRenewal);
+  const late = isRenewed ? await lateScope(context.store, view, named) : undefined;
+  if (late !== undefined) return late;
   const scope = await retryScope(context.store, view, named);
   if (scope.kind === "refused") return (await lateScope(context.store, view, named)) ?? scope;
   const start = await mayStart(context, view, { trigger: "retry", only: scope.devices });
@@ -66,6 +71,8 @@ async function retryScope(store: GraphStore, view: PlanView, named: readonly str
       isOutdated ? refresh : `tenure plan show ${plan}`,
     );
   }
+  const end = (await store.planIndex()).endOf(view.plan);
+  if (end !== undefined) return refusal("wrong-state", `the change of plan ${plan} is ${end.status}`, refresh);
   const superseded = supersededText(store, view);
   if (superseded !== undefined) return refusal("superseded", superseded, "tenure plan list");
   if (hasExpired(await planWindow(store, plan), Date.now()))

@@ -89,7 +89,7 @@ async function namesSingleFiles({ store }: CacheContext, { document }: Put): Pro
 
 function revertReason({ view, heldFor, reverted }: ContradictedHold): Reason {
   const { plan } = view.plan;
-  const remedy = `tenure plan withdraw ${plan}`;
+  const remedy = `tenure plan cancel ${plan}`;
   return {
     code: "held-change",
     subject: { kind: "plan", name: plan },

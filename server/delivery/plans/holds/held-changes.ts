@@ -28,6 +28,7 @@ import { type ChangesByDevice, type UnsentChange, firstUnsent } from "./unsent-c
 import { plannedPut } from "../../changes/newer-puts/last-files.ts";
 import { isAfter } from "../../../../graph/plans/plan-view.ts";
 import type { ZoneContext } from "../../../inventory/server-context.ts";
+import { planSubject } from "../../../base/stored/plan-subject.ts";
 
 interface Sender {
   /** Absent in a preview. */
@@ -77,12 +78,15 @@ async function reasonsAgainst(
   if (view?.plan.direction === "accept") return [];
   const own = view && (await approvedHold(store, view));
   const refreshed = await refreshedPlans(store, view);
+  // Every approval of a moved change stays inside its new window.
+  const isMoved =
+    view !== undefined && refreshed.length > 0 && (await planSubject(context, view.plan)).window?.at !== undefined;
   const reasons: Reason[] = [];
   for (const hold of holds) {
     const isRefreshed = await isAmongReplaced(store, hold.view, refreshed);
     // Preflight, and a further approver, rely on the condition of the recorded approvals.
     const hasCondition = takesOver(sender.condition, hold) || takesOver(own?.condition, hold);
-    if (hasPrecedence(own, hold) || (isRefreshed && hasCondition)) continue;
+    if (hasPrecedence(own, hold) || (isRefreshed && (hasCondition || isMoved))) continue;
     const search = reasonAgainst(context, hold, sender, { isRefreshed, hasCondition });
     const reason = await (FINAL_PLAN_STATES.has(hold.view.state) ? unlessPruned(search) : search);
     if (reason !== undefined) reasons.push(reason);

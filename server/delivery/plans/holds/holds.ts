@@ -23,7 +23,7 @@ import type { CacheContext } from "../../../base/caches.ts";
 import { isRevertedInGit } from "./reverted-commit.ts";
 import type { Moment } from "../../../../graph/plans/plan-view.ts";
 import { heldFor } from "../../calendars/schedule-views.ts";
-import { planAsSubject } from "../../../../graph/plans/plan-facts.ts";
+import { storedFact } from "../../../../graph/plans/plan-facts.ts";
 import { readChain, readPlan } from "../lifecycle/read-change.ts";
 import { laterPlansOf } from "../lifecycle/plan-questions.ts";
 import { successorsOf } from "../../../../plan/lifecycle/change.ts";
@@ -45,7 +45,6 @@ export interface Hold {
   readonly approvals: number;
 }
 
-const LIFTED = "HoldLifted";
 const NOT_APPLIED = Object.values(PlanState).filter((state) => state !== PlanState.applied);
 export const DECLINED: readonly PlanState[] = [PlanState.withdrawn, PlanState.rejected, PlanState.cancelled];
 const STARTED: readonly PlanState[] = [PlanState.partial, PlanState.aborted, PlanState.stale];
@@ -162,14 +161,14 @@ function isMet({ view, window, condition, isTimed }: Hold): boolean {
   return !isTimed || ((window.at ?? now) <= now && !hasExpired(window, now));
 }
 
-/** The plan was ended by its name, and no directory, commit, inventory or revision carries its change into later plans. */
+/** The change was ended by its name, and no directory, commit, inventory or revision carries its change into later plans. */
 async function isDropped(store: GraphStore, view: PlanView): Promise<boolean> {
   const { plan, state } = view;
   if (!DECLINED.includes(state) || store.losses.latest?.plans?.includes(plan.plan) === true) return false;
   if ((await committedRevision(store, view)) !== undefined) return false;
   const put = await plannedPut(store, plan);
   if (put !== undefined && (put.directories !== undefined || put.commit !== undefined || put.isRefresh)) return false;
-  return (await laterPlansOf(store, view)).length === 0;
+  return (await laterPlansOf(store, view)).every((later) => DECLINED.includes(later.state));
 }
 
 /** A refresh that is approved with a condition of its own takes the hold over. */
@@ -189,7 +188,7 @@ function liftReason({ approvals }: Hold): string {
 }
 
 export async function isLifted(store: GraphStore, hold: Hold): Promise<boolean> {
-  return (await store.condition(planAsSubject(hold.view.plan.plan), LIFTED))?.reason === liftReason(hold);
+  return (await storedFact(store, hold.view.plan.plan, "HoldLifted"))?.code === liftReason(hold);
 }
 
 /** Lets other plans send the plan's changes. The plan itself keeps its state and window. Safe to repeat. */
@@ -202,15 +201,13 @@ export async function liftHold(
   const hold = await approvedHold(store, view);
   if (hold === undefined)
     throw conflict("wrong-state", `plan ${plan} has no hold or maintenance window to lift`, `tenure plan show ${plan}`);
-  await store.recordCondition({
-    subject: planAsSubject(hold.view.plan.plan),
-    type: LIFTED,
-    status: "true",
-    reason: liftReason(hold),
+  await store.recordChange({
+    event: "fact",
+    plan,
+    type: "HoldLifted",
+    holds: true,
+    code: liftReason(hold),
     message: comment === undefined ? `lifted by ${actor}` : `lifted by ${actor}: ${comment}`,
-    path: undefined,
-    revision: undefined,
-    observation: undefined,
   });
   return { plan, state: view.state, notice: "Other plans may now send its changes, with their own approvals" };
 }

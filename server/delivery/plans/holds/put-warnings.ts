@@ -18,7 +18,7 @@ export async function differingHoldWarnings(
     const { plan } = view.plan;
     const outcome = isSuperseded
       ? "A plan of these files supersedes it, so that none of its changes is sent"
-      : `To stop it, run: tenure plan withdraw ${plan}`;
+      : `To stop it, run: tenure plan cancel ${plan}`;
     const text = `plan ${plan} is scheduled for ${heldFor}, and differs from these files in ${namesText(differing)}. ${outcome}`;
     // To end another plan is a part of the change. That one merely exists is not.
     return { kind: isSuperseded ? "request" : "held-plan", text };

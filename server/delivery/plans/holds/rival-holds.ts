@@ -17,7 +17,7 @@ export async function rivalHoldWarning(context: HoldContext, view: PlanView): Pr
     if (names.size === 0) continue;
     return (
       `plan ${other.plan.plan} is also scheduled for ${namesText([...names])}, and the plan that runs first can invalidate ` +
-      "the other. To apply both, refresh them and use tenure approve"
+      "the other, because one has an approval of its exact plan. To apply both, refresh and approve them again"
     );
   }
   return undefined;

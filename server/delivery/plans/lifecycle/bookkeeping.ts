@@ -1,7 +1,8 @@
 /** Performs the actions of a change that only write records. Each is safe to repeat. */
 import { Message, type DecisionArgs } from "../../../../contract/messages.ts";
 import { PlanState } from "../../../../contract/plan-state.ts";
-import { type PlanFact, recordFact } from "../../../../graph/plans/plan-facts.ts";
+import type { FactType } from "../../../../graph/journal/change-record.ts";
+import { recordFact } from "../../../../graph/plans/plan-facts.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import { currentPlan, isOpen } from "../../../../plan/lifecycle/change.ts";
 import type { Bookkeeping, NotedFact } from "../../../../plan/lifecycle/next-actions.ts";
@@ -12,8 +13,9 @@ import { decideIfOpen } from "../decisions/decide.ts";
 import { findPlan } from "../find-plan.ts";
 import { committedRevision } from "../../../base/stored/stored-plan.ts";
 import type { ObservedChange } from "./situation.ts";
+import { recordEnd } from "./record-ends.ts";
 
-const STORED_AS: Readonly<Record<NotedFact, PlanFact>> = { spoiled: "Spoiled", overdue: "Overdue", stopped: "Stopped" };
+const STORED_AS: Readonly<Record<NotedFact, FactType>> = { spoiled: "Spoiled", overdue: "Overdue", stopped: "Stopped" };
 
 export async function perform(context: RequestContext, action: Bookkeeping): Promise<void> {
   const { store } = context;
@@ -29,6 +31,8 @@ export async function perform(context: RequestContext, action: Bookkeeping): Pro
       return recordCaughtUp(store, plan, action);
     case "record-applied":
       return recordApplied(store, plan);
+    case "record-end":
+      return recordEnd(store, plan, action.plans, action.end);
   }
 }
 

@@ -4,7 +4,7 @@ import type { PlanView } from "../../../../graph/plans/plan-view.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import { type ChangePlan, isOpen, laterPlans, latePlans, planIn } from "../../../../plan/lifecycle/change.ts";
 import * as rules from "../../../../plan/lifecycle/lasting-approvals.ts";
-import { type LateDevice, catchesUp, lateDevices } from "../../../../plan/lifecycle/late-devices.ts";
+import { type LateDevice, catchesUp, isDue, lateDevices } from "../../../../plan/lifecycle/late-devices.ts";
 import { readChain, readChange, readPlan } from "./read-change.ts";
 
 export async function mayBeCarried(store: GraphStore, view: PlanView): Promise<boolean> {
@@ -39,6 +39,25 @@ export async function lateDevicesOf(store: GraphStore, view: PlanView): Promise<
   const change = await readChange(store, view);
   const partial = planIn(change, view.plan.plan);
   return partial === undefined ? [] : lateDevices(change, partial, { now: Date.now() });
+}
+
+/** The ids of the later plans that are pending on one of these devices. */
+export async function plansBehind(
+  store: GraphStore,
+  view: PlanView,
+  devices: readonly LateDevice[],
+): Promise<readonly string[]> {
+  const ids = new Set(devices.map(({ id }) => id));
+  const plans: string[] = [];
+  for (const later of ids.size === 0 ? [] : (await store.planIndex()).classes.since(PlanState.partial, view))
+    if (later.plan.plan !== view.plan.plan && (await lateDevicesOf(store, later)).some(({ id }) => ids.has(id)))
+      plans.push(later.plan.plan);
+  return plans;
+}
+
+/** The ids of those for which Tenure plans when they answer. */
+export async function dueDeviceIds(store: GraphStore, view: PlanView): Promise<readonly string[]> {
+  return (await lateDevicesOf(store, view)).filter(isDue).map(({ id }) => id);
 }
 
 /** The names of the devices that get the plan's change by themselves. */

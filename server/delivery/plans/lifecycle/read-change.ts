@@ -4,7 +4,7 @@ import { PlanState } from "../../../../contract/plan-state.ts";
 import { followsEvent } from "../../../../graph/clock/event-order.ts";
 import { factOf } from "../../../../graph/plans/plan-facts.ts";
 import type { PlanLookup } from "../../../../graph/plans/plan-index.ts";
-import { type ApprovalView, type Moment, type PlanView, inCreationOrder } from "../../../../graph/plans/plan-view.ts";
+import { type ApprovalView, type Moment, type PlanView } from "../../../../graph/plans/plan-view.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import type { Change, ChangePlan, PlanChain, PlanFacts, Remainder } from "../../../../plan/lifecycle/change.ts";
 import { supersededText } from "../../commits/superseded.ts";
@@ -21,14 +21,13 @@ export async function approvalsOf(store: GraphStore, plan: string): Promise<read
 
 /** The first plan of the change that is still stored. A revert begins a change of its own. */
 export function firstPlanOf(index: PlanLookup, view: PlanView): PlanView {
-  return index.refreshed(view.plan).at(-1) ?? view;
+  return viewsOfChange(index, view)[0] ?? view;
 }
 
 /** All plans of the change, oldest first. */
 export function viewsOfChange(index: PlanLookup, view: PlanView): readonly PlanView[] {
-  const views = [firstPlanOf(index, view)];
-  for (const { plan } of views) views.push(...index.refreshes(plan.plan));
-  return inCreationOrder(views);
+  const views = index.plansOf(index.changeOf(view.plan));
+  return views.length === 0 ? [view] : views;
 }
 
 /** The change that has this plan, without what its partial plans have left to do. It reads no document. */
@@ -52,7 +51,7 @@ async function chainOf(store: GraphStore, views: readonly PlanView[]): Promise<P
   for (const view of views) plans.push(await readPlan(store, view));
   const [first, ...later] = plans;
   if (first === undefined) throw new Error("a change has no plan");
-  return { id: first.id, plans: [first, ...later] };
+  return { id: first.id, plans: [first, ...later], end: (await store.planIndex()).events.end(first.id) };
 }
 
 /** One plan, for a rule that does not depend on the others. */
@@ -61,7 +60,7 @@ export async function readPlan(store: GraphStore, view: PlanView): Promise<Chang
   const approvals = await approvalsOf(store, plan.plan);
   return {
     id: plan.plan,
-    follows: plan.followsAs === "refresh" ? plan.follows : undefined,
+    follows: plan.followsAs === "refresh" && plan.change !== plan.plan ? plan.follows : undefined,
     author: plan.author,
     isAutomatic: plan.isAutomatic,
     lateDevice: plan.lateDevice,

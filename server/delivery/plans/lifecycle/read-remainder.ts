@@ -20,6 +20,7 @@ import { storedRollout } from "../../transactions/rollout/stored-rollout.ts";
 import { planScope } from "../../../base/stored/plan-scope.ts";
 import { committedRevision, planParts } from "../../../base/stored/stored-plan.ts";
 import { isBehind, reachedByRefreshes } from "../../../inventory/transactions/unfinished-plans.ts";
+import { outlastsPause } from "../../../../graph/upgrade/changes.ts";
 
 /** Undefined if the outcomes do not explain why the plan is partial, as for a procedure or a revision that was lost. */
 export async function readRemainder(
@@ -33,13 +34,14 @@ export async function readRemainder(
   const revision = await committedRevision(store, view);
   if (parts.body !== undefined && revision === undefined) return undefined;
 
+  const index = await store.planIndex();
   const results = new Map<string, readonly DeviceResult[]>();
   for (const { id } of [partial, ...latePlans(chain, partial)]) {
     const outcomes = await store.outcomes(id);
-    const outlastsPause = (await factOf(store, id, "OutlastsPause")) !== undefined;
+    const outlasts = index.approvals(id).some((each) => each.kind === "approval" && outlastsPause(index.events, each));
     results.set(
       id,
-      outcomes.map((each) => resultOf(each, changedAt(view), outlastsPause)),
+      outcomes.map((each) => resultOf(each, changedAt(view), outlasts)),
     );
   }
   const kinds = new Map(results.get(partial.id)?.map(({ device, kind }) => [device, kind]));
@@ -61,7 +63,7 @@ export async function readRemainder(
   return { devices, results, rollout: await storedRollout(store, view.plan) };
 }
 
-function resultOf(view: OutcomeView & Moment, partialSince: Moment, outlastsPause: boolean): DeviceResult {
+function resultOf(view: OutcomeView & Moment, partialSince: Moment, waitsOutPause: boolean): DeviceResult {
   const { device, time, outcome } = view;
   const repeated = (outcome.state ?? []).filter((each) => each.repeated);
   // A retry has accepted the losses before it.
@@ -69,7 +71,7 @@ function resultOf(view: OutcomeView & Moment, partialSince: Moment, outlastsPaus
   const isDue = dueAgain(view).length > 0;
   return {
     device,
-    kind: resultKind(outcome, outlastsPause),
+    kind: resultKind(outcome, waitsOutPause),
     wasSent: outcome.kind !== "not-applied",
     time: Date.parse(time),
     secondComparison: repeated.length > 0 ? "done" : isDue ? "due" : undefined,
@@ -77,11 +79,11 @@ function resultOf(view: OutcomeView & Moment, partialSince: Moment, outlastsPaus
   };
 }
 
-function resultKind({ kind, reason }: OutcomeView["outcome"], outlastsPause: boolean): DeviceResult["kind"] {
+function resultKind({ kind, reason }: OutcomeView["outcome"], waitsOutPause: boolean): DeviceResult["kind"] {
   if (kind === "applied") return kind;
   if (reason?.code === "not-started") return "not-started";
   const code = reason?.code ?? "";
-  const mayTryLater = isReasonToTryLater(code) && (outlastsPause || !passesByItself(code));
+  const mayTryLater = isReasonToTryLater(code) && (waitsOutPause || !passesByItself(code));
   return kind === "not-applied" && mayTryLater ? "late" : "failed";
 }
 

@@ -22,6 +22,7 @@ import { firstPlanOf } from "./read-change.ts";
 import { type ObservedChange, observeChange } from "./situation.ts";
 import { lateDevices } from "../../../../plan/lifecycle/late-devices.ts";
 import { plansAtRisk } from "./writes-at-risk.ts";
+import { recordEnds } from "./record-ends.ts";
 
 /** Policies and the clock change without a journal record. */
 const IDLE_MS = 60_000;
@@ -74,6 +75,8 @@ class ChangeSignals {
     const isIdle = isSame && this.#seen.isComplete;
     if (isIdle && Math.abs(time - this.#seen.time) < IDLE_MS) return;
 
+    // First, so that a change which ended under an earlier release gets no workflow.
+    if (!isSame) await attempt("ends", () => recordEnds(store, (change) => this.#told.has(change)));
     await this.#noteTransitions(index);
     const changes = isIdle ? this.#nextTurn() : [...this.#told.keys()];
     let done = 0;

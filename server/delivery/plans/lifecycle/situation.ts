@@ -10,7 +10,7 @@ import {
   isUndecided,
 } from "../../../../plan/lifecycle/change.ts";
 import { mayBeCarried } from "../../../../plan/lifecycle/lasting-approvals.ts";
-import { lateDevices } from "../../../../plan/lifecycle/late-devices.ts";
+import { isDue, lateDevices } from "../../../../plan/lifecycle/late-devices.ts";
 import { awaitedDevices } from "../../../../plan/lifecycle/next-actions.ts";
 import type { Reason } from "../../../../plan/review/reason.ts";
 import { haltReason } from "../../procedures/alerts/halts.ts";
@@ -27,6 +27,12 @@ import { unresolvedPartialPlans } from "../../../inventory/transactions/unfinish
 import { readChange } from "./read-change.ts";
 import { getOrCreate } from "../../../../model/grouped.ts";
 import type { PlanLookup } from "../../../../graph/plans/plan-index.ts";
+import { commonWindow } from "../../../../plan/approval/approval-window.ts";
+import { timesOf } from "../../../../plan/approval/requested-window.ts";
+import { planSubject } from "../../../base/stored/plan-subject.ts";
+import { closedCalendar } from "../../calendars/calendar-guard.ts";
+import { approvalShortfall } from "../decisions/renewal.ts";
+import { timestampText } from "../../../../plan/text/time-text.ts";
 
 export interface ObservedChange {
   readonly change: Change;
@@ -38,9 +44,12 @@ export async function observeChange(context: RequestContext, view: PlanView): Pr
   const now = Date.now();
   const staleness = new Map<string, readonly Reason[]>();
   for (const plan of change.plans.filter(dependsOnStaleness)) staleness.set(plan.id, await stalenessOf(context, plan));
-  const halt = await unlessPruned(haltOf(context, currentPlan(change)));
+  const current = currentPlan(change);
+  const halt = await unlessPruned(haltOf(context, current));
+  const shortfall = await unlessPruned(shortfallOf(context, change, current));
+  const lostWindow = await lostWindowOf(context, current).catch(() => undefined);
   const obstacles = await obstaclesOf(context, change, now);
-  return { change, situation: { now, zone: context.timeZone, staleness, halt, obstacles } };
+  return { change, situation: { now, zone: context.timeZone, staleness, halt, obstacles, shortfall, lostWindow } };
 }
 
 /** The plan of a late device is not replaced before its start. */
@@ -62,10 +71,32 @@ async function haltOf({ store }: RequestContext, { id, state }: ChangePlan): Pro
   return reason && { needs: reason === "approval" ? "approval" : "attention", message: `it ${haltText(reason)}` };
 }
 
+async function shortfallOf(context: RequestContext, change: Change, plan: ChangePlan): Promise<string | undefined> {
+  const due = lateDevices(change, plan, { now: Date.now() }).filter(isDue);
+  if (due.length === 0) return undefined;
+  const ids = due.map(({ id }) => id);
+  return (await approvalShortfall(context, await findPlan(context.store, plan.id), ids))?.message;
+}
+
+/** The review of the plan reports documents or calendars that cannot be read. */
+async function lostWindowOf(context: RequestContext, plan: ChangePlan): Promise<string | undefined> {
+  if (!isUndecided(plan)) return undefined;
+  const { store, timeZone } = context;
+  const view = await findPlan(store, plan.id);
+  if (plan.state === PlanState.held) {
+    const reason = await closedCalendar(store, view.plan, commonWindow(plan.approvals));
+    return reason?.code === "no-window" ? reason.message : undefined;
+  }
+  const { window } = await planSubject(context, view.plan);
+  if (window === undefined || timesOf(window).until > Date.now()) return undefined;
+  const ended = timestampText(timesOf(window).until, timeZone);
+  return `its window ended at ${ended}, before it was approved. To move it, run: tenure plan refresh ${plan.id}`;
+}
+
 async function obstaclesOf(context: RequestContext, change: Change, now: number): Promise<ReadonlyMap<string, string>> {
   const obstacles = new Map<string, string>();
   for (const partial of change.plans) {
-    const due = lateDevices(change, partial, { now }).filter(({ catchUp }) => catchUp.kind === "due");
+    const due = lateDevices(change, partial, { now }).filter(isDue);
     const ids = due.map(({ id }) => id);
     const earlier = await earlierChanges(context, partial, ids);
     for (const { id, name } of due) {

@@ -33,7 +33,8 @@ export async function statusSections(context: RequestContext, read: ChangeReader
     const { change, situation } = observed;
     const { id, state } = currentPlan(change);
     const { status } = statusOf(change, situation);
-    if (status === "pending" && state === PlanState.partial) sections.pending.push(await findPlan(context.store, id));
+    if (state === PlanState.partial && (status === "pending" || situation.shortfall !== undefined))
+      sections.pending.push(await findPlan(context.store, id));
     if (status === "needs-attention" && HAS_RUN.has(state)) sections.failed.push(await findPlan(context.store, id));
     sections.spoiled.push(...spoiledViews(observed));
     for (const plan of change.plans) owed.push(...(await owedViews(context, observed, plan)));
@@ -75,6 +76,11 @@ export async function progressOf(
 ): Promise<Pick<OwedView, "state" | "message">> {
   switch (catchUp.kind) {
     case "due": {
+      if (situation.shortfall !== undefined)
+        return {
+          state: "blocked",
+          message: `needs an approval: ${situation.shortfall}. Run: tenure plan show ${partial.id}`,
+        };
       const obstacle = situation.obstacles?.get(id);
       const message =
         obstacle === undefined

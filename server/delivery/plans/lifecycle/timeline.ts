@@ -3,13 +3,12 @@ import type { PlanRunView } from "../../../../contract/api/plans/plan-run.ts";
 import type { ChangeEvent } from "../../../../contract/api/plans/timeline.ts";
 import { sourceOf } from "../../../../contract/decision-source.ts";
 import { FINAL_PLAN_STATES } from "../../../../contract/plan-state.ts";
-import { planAsSubject } from "../../../../graph/plans/plan-facts.ts";
+import { storedFact } from "../../../../graph/plans/plan-facts.ts";
 import type { ApprovalView, PlanView } from "../../../../graph/plans/plan-view.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import { compareText } from "../../../../model/compare-text.ts";
 import { planSubject } from "../../../base/stored/plan-subject.ts";
 import type { RequestContext } from "../../../inventory/request-context.ts";
-import { EXCEPTION, exceptionSubject } from "../../calendars/restrictions.ts";
 import { storedCalendars } from "../../calendars/stored-calendars.ts";
 import { planRuns } from "../plan-runs.ts";
 import { viewsOfChange } from "./read-change.ts";
@@ -69,7 +68,7 @@ function decisionEvent(decision: ApprovalView): PlanEvent {
 async function exceptionEvents(store: GraphStore, { plan }: PlanView): Promise<readonly PlanEvent[]> {
   const events: PlanEvent[] = [];
   for (const { name } of await storedCalendars(store)) {
-    const granted = await store.condition(exceptionSubject(plan.plan, name), EXCEPTION);
+    const granted = await storedFact(store, { plan: plan.plan, about: name }, "CalendarException");
     if (granted !== undefined)
       events.push({ kind: "exception", time: granted.time, message: `calendar ${name}, ${granted.message}` });
   }
@@ -91,6 +90,6 @@ function endEvents(view: PlanView, runs: readonly PlanRunView[]): readonly PlanE
 }
 
 async function cancelEvents(store: GraphStore, { plan }: PlanView): Promise<readonly PlanEvent[]> {
-  const fact = await store.condition(planAsSubject(plan.plan), "Cancelled");
-  return fact?.status === "true" ? [{ kind: "cancelled", time: fact.time, message: fact.message }] : [];
+  const fact = await storedFact(store, plan.plan, "Cancelled");
+  return fact?.holds === true ? [{ kind: "cancelled", time: fact.time, message: fact.message }] : [];
 }

@@ -10,6 +10,7 @@ import type { SectionOutline } from "../pending-change.ts";
 import { storedSection } from "../../../base/stored/plan-document.ts";
 import { devicesBehind, unfinishedPlans } from "../../../inventory/transactions/unfinished-plans.ts";
 import { devicesCatchingUp } from "../lifecycle/plan-questions.ts";
+import type { PlanSection } from "../../../../plan/documents/plan-document.ts";
 
 /** One warning for each partial plan. */
 export async function missedChangeNotices(
@@ -28,7 +29,7 @@ export async function missedChangeNotices(
     for (const writes of body.devices) {
       const outline = planned.get(writes.device);
       if (outline === undefined || !behind.has(writes.device)) continue;
-      const missed = await missedPaths(store, outline, writes);
+      const missed = missedPaths(await storedSection(store, outline.section), writes);
       if (missed.length > 0) names.push(outline.name);
       for (const path of missed) paths.add(path);
     }
@@ -40,13 +41,8 @@ export async function missedChangeNotices(
 }
 
 /** The drift that the section leaves on nodes which the earlier plan wrote. */
-async function missedPaths(
-  store: GraphStore,
-  outline: SectionOutline,
-  writes: DeviceWrites,
-): Promise<readonly string[]> {
+export function missedPaths({ findings }: Pick<PlanSection, "findings">, writes: DeviceWrites): readonly string[] {
   const written = pathsAndAncestors([...writes.put.map(({ item }) => item.path), ...writes.remove]);
-  const { findings } = await storedSection(store, outline.section);
   return findings.flatMap((each) => {
     if (each.kind !== "drift" || each.scope !== "unrelated") return [];
     return written.has(each.op === "move" ? listPathText(each.path) : each.path) ? each.path : [];

@@ -42,7 +42,8 @@ import { readPlanLinks } from "../../../intent/links/plan-links.ts";
 import { admitPlanned, admitPrepared } from "../guards.ts";
 import type { SectionOutline } from "../pending-change.ts";
 import { withInherited } from "../../commits/inherited-changes.ts";
-import { putUnlessDuplicate } from "../carry/one-successor.ts";
+import { openPlan } from "../lifecycle/open-plan.ts";
+import { refuseIfPending } from "./already-pending.ts";
 import { isCarriedBy } from "../holds/held-changes.ts";
 import { planForWorkflow } from "../plan-for-workflow.ts";
 import { recordLeftOut } from "../../commits/separate/record-left-out.ts";
@@ -164,11 +165,11 @@ export function planSteps(server: ServerContext): Pick<GraphActivities, "storePl
           "the request changes nothing, so no plan was made; only a person can repair overrides and drift",
           [],
         );
-      await putUnlessDuplicate(context.store, plan, async () => {
+      await refuseIfPending(context, request, stored);
+      // It can be approved from here on. A decision that arrives early waits in the workflow.
+      await openPlan(context.store, plan, stored.nothingToDo ? emptyPlanState(stored) : PlanState.waiting, async () => {
         if (actsWithoutApproval(context.store, { actor: request.actor, agent }))
           await recordSubmission(context, request);
-        // It can be approved from here on. A decision that arrives early waits in the workflow.
-        await context.store.putPlan({ plan, state: stored.nothingToDo ? emptyPlanState(stored) : PlanState.waiting });
       });
       return stored;
     },

@@ -1,12 +1,12 @@
-/** What has been reported of a procedure, as conditions of its plan. The audit log copies them, and webhooks follow that. */
+/** What has been reported of a procedure, as facts about its plan. The audit log copies them, and webhooks follow that. */
 import type { HaltReason } from "../../../../contract/halt-reasons.ts";
-import { CONFIRMATION, UNREVERTED, reportReason } from "../../../../graph/audit/procedure-events.ts";
-import type { ConditionEntry } from "../../../../graph/journal/record.ts";
+import { reportReason } from "../../../../graph/audit/procedure-events.ts";
+import type { FactEntry } from "../../../../graph/journal/change-record.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import { sortNaturally } from "../../../../model/natural-order.ts";
 import type { ProcedureRun } from "../run/procedure-run.ts";
 import { partnerWarning } from "../run/stop.ts";
-import { planAsSubject } from "../../../../graph/plans/plan-facts.ts";
+import { storedFact } from "../../../../graph/plans/plan-facts.ts";
 
 const MAX_NAMES = 20;
 
@@ -16,9 +16,9 @@ export async function reportOfHalt(
   { view, progress }: ProcedureRun,
   reason: HaltReason,
 ): Promise<"unreverted" | "reverted" | undefined> {
-  const report = await store.condition(planAsSubject(view.plan.plan), UNREVERTED);
-  if (report?.reason !== reportReason(reason, progress.sequence)) return undefined;
-  return report.status === "true" ? "unreverted" : "reverted";
+  const report = await storedFact(store, view.plan.plan, "Unreverted");
+  if (report?.code !== reportReason(reason, progress.sequence)) return undefined;
+  return report.holds ? "unreverted" : "reverted";
 }
 
 export async function reportUnreverted(
@@ -30,12 +30,12 @@ export async function reportUnreverted(
   if ((await reportOfHalt(store, run, reason)) !== undefined) return;
   const names = sortNaturally([...new Set(devices)], String).slice(0, MAX_NAMES);
   const message = [names.join(" "), partnerWarning(run)].filter(Boolean).join("\n");
-  await record(store, run, { type: UNREVERTED, status: "true", reason, message });
+  await record(store, run, { type: "Unreverted", holds: true, code: reason, message });
 }
 
 /** A later plan may make the same change, such as next week's drain. That one is not the halted procedure's. */
 export function reportReverted(store: GraphStore, run: ProcedureRun, reason: HaltReason): Promise<void> {
-  return record(store, run, { type: UNREVERTED, status: "false", reason, message: "" });
+  return record(store, run, { type: "Unreverted", holds: false, code: reason, message: "" });
 }
 
 /** The store ignores a repeat. */
@@ -43,20 +43,14 @@ export function reportConfirmation(store: GraphStore, run: ProcedureRun): Promis
   const { round, reached } = run.progress;
   const { device } = run.terms.rounds[round] ?? {};
   const message = `step ${String(reached + 1)}${device === undefined ? "" : ` on ${device}`}`;
-  return record(store, run, { type: CONFIRMATION, status: "true", reason: "confirmation", message });
+  return record(store, run, { type: "Confirmation", holds: true, code: "confirmation", message });
 }
 
 async function record(
   store: GraphStore,
   { view, progress }: ProcedureRun,
-  report: Pick<ConditionEntry, "type" | "status" | "reason" | "message">,
+  report: Pick<FactEntry, "type" | "holds" | "message"> & { readonly code: string },
 ): Promise<void> {
-  await store.recordCondition({
-    ...report,
-    subject: planAsSubject(view.plan.plan),
-    reason: reportReason(report.reason, progress.sequence),
-    path: undefined,
-    revision: undefined,
-    observation: undefined,
-  });
+  const code = reportReason(report.code, progress.sequence);
+  await store.recordChange({ event: "fact", plan: view.plan.plan, ...report, code });
 }

@@ -12,7 +12,7 @@ import { type PlanHeader, headerDocument, planHeader } from "../../../../plan/do
 import type { ProcedureTerms, Round, Step } from "../../../../plan/documents/procedure-terms.ts";
 import { isTemporary, revertOf, stepText } from "../../../../plan/procedure/steps.ts";
 import { refuseWithoutSpace } from "../../../inventory/disk/new-work.ts";
-import { putUnlessDuplicate } from "../../plans/carry/one-successor.ts";
+import { openPlan } from "../../plans/lifecycle/open-plan.ts";
 import { planForWorkflow } from "../../plans/plan-for-workflow.ts";
 import { procedureRouteContents, refuseProcedureLosses } from "../../plans/planning/route-warnings.ts";
 import type { PlanContents } from "../../../base/stored/stored-plan.ts";
@@ -35,7 +35,7 @@ export async function storeProcedure(context: ServerContext, submitted: StoreReq
   const { store } = context;
   // A repeat gets the stored plan.
   const plan = (await store.plan(submitted.plan))?.plan ?? (await procedureRecord(context, submitted));
-  await putUnlessDuplicate(store, plan, () => store.putPlan({ plan, state: PlanState.waiting }));
+  await openPlan(store, plan, PlanState.waiting);
   return planForWorkflow(context, plan, { unreachable: 0 });
 }
 

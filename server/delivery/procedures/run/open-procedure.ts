@@ -149,7 +149,7 @@ export async function busyRefusal(
   const next = currentPlan(index, successors);
   if (next === undefined) return undefined;
   const { plan: other } = next.plan;
-  const remedy = isOpen(next) ? `use that one, or run: tenure plan withdraw ${other}` : `tenure plan show ${other}`;
+  const remedy = isOpen(next) ? `use that one, or run: tenure plan cancel ${other}` : `tenure plan show ${other}`;
   return wrongState(`plan ${other} has taken the place of plan ${plan}`, remedy);
 }
 

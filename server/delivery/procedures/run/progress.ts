@@ -1,4 +1,4 @@
-/** The position of a procedure. It is a document, which a condition of its plan names. */
+/** The position of a procedure. It is a document, which a fact about its plan names. */
 import type { List } from "../../../../contract/list.ts";
 import type { DeviceGains } from "../../../../contract/procedure.ts";
 import type { StateOutcome } from "../../../../contract/workflows/state.ts";
@@ -7,10 +7,9 @@ import { type Mutex, createMutex } from "../../../../graph/mutex.ts";
 import type { GraphStore } from "../../../../graph/store.ts";
 import type { Task } from "../../../../plan/procedure/tasks.ts";
 import type { Reason } from "../../../../plan/review/reason.ts";
-import { planAsSubject } from "../../../../graph/plans/plan-facts.ts";
+import { storedFact } from "../../../../graph/plans/plan-facts.ts";
 
 export const PROGRESS_FORMAT = "tenure-progress/1";
-const PROGRESS = "Progress";
 
 export interface Progress {
   readonly format: typeof PROGRESS_FORMAT;
@@ -77,27 +76,25 @@ export const progressLock: Mutex = createMutex();
 
 /** Undefined until the procedure has started. */
 export async function readProgress(store: GraphStore, plan: string): Promise<Progress | undefined> {
-  const digest = (await store.condition(planAsSubject(plan), PROGRESS))?.observation;
+  const digest = (await storedFact(store, plan, "Progress"))?.document;
   if (digest === undefined) return undefined;
   return readFormat<Progress>((each) => store.documents.getText(each), digest, PROGRESS_FORMAT);
 }
 
 /** When it came to its present position. */
 export async function progressTime(store: GraphStore, plan: string): Promise<string | undefined> {
-  return (await store.condition(planAsSubject(plan), PROGRESS))?.time;
+  return (await storedFact(store, plan, "Progress"))?.time;
 }
 
 export async function saveProgress(store: GraphStore, plan: string, changed: Progress): Promise<Progress> {
   const progress = { ...changed, sequence: changed.sequence + 1 };
-  await store.recordCondition({
-    subject: planAsSubject(plan),
-    type: PROGRESS,
-    status: "true",
-    reason: PROGRESS,
+  await store.recordChange({
+    event: "fact",
+    plan,
+    type: "Progress",
+    holds: true,
     message: `round ${String(progress.round + 1)}, step ${String(progress.reached + 1)}`,
-    path: undefined,
-    revision: undefined,
-    observation: await store.documents.put(canonicalText(progress)),
+    document: await store.documents.put(canonicalText(progress)),
   });
   return progress;
 }

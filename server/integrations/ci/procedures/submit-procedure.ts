@@ -61,7 +61,7 @@ function refuseReplacing(job: CiJob, attempt: Attempt): void {
   if (earlier.directory === job.directory && !isUnmerged) return;
   throw procedureRefusal(
     `a procedure of this name was merged in ${earlier.directory}, and has ${attemptText(attempt)}`,
-    `give this one another name, or run: tenure plan withdraw ${view.plan.plan}`,
+    `give this one another name, or run: tenure plan cancel ${view.plan.plan}`,
   );
 }
 

@@ -46,6 +46,7 @@ export class ProcedureWeek {
   async run(steps: readonly Step[]): Promise<void> {
     const product = this.#product;
     await product.reset({ running: FIRST_NODES });
+    await product.setLastingApprovals(true);
     product.watchers.arePaused = true;
     product.clearLogs();
     this.#moveTo(MINUTES.first);
@@ -122,7 +123,8 @@ export class ProcedureWeek {
     const reviewed = await reviewedWrites(this.#product, digest);
     expectNone(this.#reviewFaults(step.devices, values, reviewed));
     const until = model.now - (model.now % HOUR) + (step.lastsHours ?? Infinity) * HOUR;
-    const refusal = await this.#approve(plan, step, { digest, until: step.lastsHours && timeOf(until) });
+    const terms = { digest, until: timeOf(Math.min(until, model.now + 300 * DAY)) };
+    const refusal = await this.#product.withApprovals({ isLasting: false }, () => this.#approve(plan, step, terms));
     if (refusal !== undefined) return refusal;
     const position = { changed: new Set<string>(), unconfirmed: new Set<string>(), revertsUntil: 0 };
     const isExcused = step.devices.some((device) => model.drifted.has(`${device} ${LEAF.drain}`));
@@ -156,7 +158,8 @@ export class ProcedureWeek {
     if (answer.kind !== "planned") return this.#notPlanned(devices, answer);
     const { now } = this.#model;
     const at = step.isScheduled ? timeOf(now - (now % HOUR) + HOUR) : undefined;
-    const refusal = await this.#approve(answer.plan.plan, step, { digest: answer.plan.digest, carry, at });
+    const approve = (): Promise<Refusal> => this.#approve(answer.plan.plan, step, { digest: answer.plan.digest, at });
+    const refusal = await this.#product.withApprovals({ isLasting: carry }, approve);
     if (refusal === undefined) this.#model.rivals.push({ value, places: new Set(placesOf(subject)) });
     return refusal;
   }
@@ -174,7 +177,7 @@ export class ProcedureWeek {
     if (refusal === undefined) return undefined;
     const isRight = refusal === "reserved" ? model.isReserved(step) : !model.areOpen(step.devices);
     expectNone(!isRight && [`the approval was refused without a reason: ${refusal}`]);
-    await this.#product.api.post(`/plans/${plan}/withdraw`, {});
+    await this.#product.api.post(`/plans/${plan}/cancel`, {});
     return refusal;
   }
 
