@@ -44,7 +44,7 @@ function withFaults(patterns: string): string {
 
 /** With ripd, FRR 8.4 prints an active interface that once had a line, and refuses to delete it. */
 async function running(router: FrrRouter): Promise<string> {
-  return (await router.vtysh("show running-config")).replace(/^interface e\d\nexit\n!\n/gmu, "");
+  return (await router.vtysh("show running-config")).replace(/^interface (?:e\d|lo)\nexit\n!\n/gmu, "");
 }
 
 describe.skipIf(lacksRouters)("a walk", { timeout: 300_000 }, () => {
