@@ -1,4 +1,5 @@
 /** Whether Tenure's session with a device may depend on the links that a plan changes. */
+import { ipv6Address } from "../../model/values/canonical-address.ts";
 import type { Operation } from "../../plan/operation.ts";
 import { isManagementPort } from "../links/cabled-ports.ts";
 import { withoutLength } from "../links/find-links.ts";
@@ -24,5 +25,5 @@ export function managementAddress(
   connected: string | undefined,
 ): string | undefined {
   const stated = profile.options?.["managementAddress"];
-  return typeof stated === "string" ? stated : connected;
+  return typeof stated === "string" ? ipv6Address(stated) : connected;
 }

@@ -151,3 +151,9 @@ test.each([
   const text = "interface lo\n ip address 10.255.0.1/32\nexit\ninterface mgmt0\n ip address 192.0.2.1/24\nexit\n";
   expect(isManagedInBand({ profile, before: read(text) }, operations, address)).toBe(isInBand);
 });
+
+test("a stated IPv6 management address is in band in any spelling", () => {
+  const before = read("interface lo\n ipv6 address 2001:db8::1/128\nexit\n");
+  const stated = { ...profile, options: { managementAddress: "2001:DB8:0::1" } };
+  expect(isManagedInBand({ profile: stated, before }, [], "127.0.0.1")).toBe(true);
+});
