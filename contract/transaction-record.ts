@@ -14,6 +14,9 @@ import type { StateReport } from "../plan/state/state-report.ts";
 export const WRITE_STATES = ["intended", "sent", "verified", "confirmed", "undone"] as const;
 export type WriteState = (typeof WRITE_STATES)[number];
 
+/** Of the devices whose commits are final at once: the two ends of one link. */
+export const MOST_IN_FIRST_WRITE = 2;
+
 /** The facts that a worker reports about a device. */
 export interface DeviceFacts {
   readonly state: WriteState;

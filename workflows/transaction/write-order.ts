@@ -1,12 +1,10 @@
 /** The order of writes and compensations on devices whose commits are final at once. */
+import { MOST_IN_FIRST_WRITE } from "../../contract/transaction-record.ts";
 import { groupBy } from "../../model/grouped.ts";
 import { batchesOf } from "./batches.ts";
 import type { DeviceRun } from "./transaction-state.ts";
 
 type Runs = readonly DeviceRun[];
-
-/** The two ends of one link. */
-const MOST_IN_FIRST_WRITE = 2;
 
 function groupOf({ linkGroup, device }: DeviceRun): string {
   return linkGroup ?? device;

@@ -6,8 +6,15 @@ afterEach(() => void vi.useRealTimers());
 
 /** Returns the devices that may write, after one more has asked. */
 function link(write, decision, state, farEnd = {}) {
-  const end = (device) => ({ device, linkGroup: "r1", commitClass: "direct", operations: 1, state });
-  const journal = { find: () => ({ decision, devices: { r1: end("r1"), r2: { ...end("r2"), ...farEnd } } }) };
+  return group(write, decision, [end("r1", { state }), end("r2", { state, ...farEnd })]);
+}
+
+function end(device, more = {}) {
+  return { device, linkGroup: "r1", commitClass: "direct", operations: 1, state: "intended", ...more };
+}
+
+function group(write, decision, ends) {
+  const journal = { find: () => ({ decision, devices: Object.fromEntries(ends.map((each) => [each.device, each])) }) };
   const passed = [];
   const ask = async (device) => {
     void awaitOtherEnds(journal, { transaction: "p1", device, write }).then(() => passed.push(device));
@@ -42,4 +49,18 @@ test.each([
   const { ask, passed } = link(write, decision, state, farEnd);
   await ask("r1");
   expect(passed).toEqual(["r1"]);
+});
+
+test.each([
+  ["goes first alone", "direct", [], ["r1"]],
+  ["goes first in its commit class", "direct", [{ commitClass: "two-phase", state: "verified" }], ["r1"]],
+  ["waits for the others after a first write", "direct", [{ state: "confirmed" }], []],
+  ["waits for the others in a two-phase commit", "two-phase", [], []],
+])("one of three linked devices %s", async (_, commitClass, unlinked, expected) => {
+  const { ask, passed } = group("commit", undefined, [
+    ...["r1", "r2", "r3"].map((device) => end(device, { commitClass })),
+    ...unlinked.map((more) => end("r4", { linkGroup: undefined, ...more })),
+  ]);
+  await ask("r1");
+  expect(passed).toEqual(expected);
 });
