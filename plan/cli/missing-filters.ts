@@ -20,6 +20,9 @@ interface NamedFilter {
   readonly existsIn: (side: Network) => boolean;
 }
 
+/** Such a line quotes a command or a comment, as in `alias exec srm show route-map all`. */
+const QUOTING = /^(?:alias|action|(?:(?:sequence )?\d+ )?remark) |\bshow /u;
+
 /** A filter that the change removes is left out, because its removal names all users. */
 export function missingFilters(before: Network, after: Network, policy?: PolicySource): readonly MissingFilter[] {
   const lines = after.lines.filter((line) => isUndeclared(line) && isNew(line, before.tree));
@@ -58,7 +61,8 @@ function namedPolicies(reader: PolicyReader, lines: readonly PlacedLine[]): read
 }
 
 /** Further words may be keywords or addresses, as in `match as-path length <= 3` and `match ip next-hop 192.0.2.1`. */
-function certainUses({ uses }: PolicyLine): readonly FilterUse[] {
+function certainUses({ text, uses }: PolicyLine): readonly FilterUse[] {
+  if (QUOTING.test(text)) return [];
   return uses.filter(({ isVariant, source }) => source.prefixes === true || (uses.length === 1 && !isVariant));
 }
 

@@ -100,6 +100,15 @@ test.for(["match as-path length <= 3", "match ip next-hop 192.0.2.1", "descripti
   },
 );
 
+test.for([
+  ["alias exec srm show route-map all\n", ios],
+  ['event manager applet A\n event none\n action 1.0 cli command "no route-map OLD"\n', ios],
+  ["alias spl sh ip prefix-list summary\n", eos],
+  ["ip access-list A\n 10 remark for route-map OLD\n", eos],
+] as const)("a quoted command or a remark names no filter: %j", ([lines, model]) => {
+  expect(statements(model, "", lines)).toEqual([]);
+});
+
 test("the refusal of a source's plan can name a command that takes the statement", () => {
   const submission = { kind: "put", document: "", statingCommand: "tenure service refresh" };
   const request = { options: {}, submission } as Parameters<typeof refuseUnstatedLosses>[0];
