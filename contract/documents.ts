@@ -49,8 +49,6 @@ export interface SubmissionDocument extends SubmissionOptions {
   readonly expect?: readonly { readonly service: string; readonly digest?: string | undefined }[] | undefined;
   /** In a round of a procedure's `each`: the id of the only device that the put may change. */
   readonly onlyDevice?: string | undefined;
-  /** The version that the services of `refresh` move to. */
-  readonly upgrade?: { readonly definition: string; readonly version: string } | undefined;
   /** Its documents come from a form or a port edit, and not from files. */
   readonly isUnfiled?: true | undefined;
   /** In place of files. */

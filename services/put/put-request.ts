@@ -34,6 +34,8 @@ export interface SubmissionOptions extends SubmittedFiles {
   readonly retry?: readonly string[] | undefined;
   /** The services whose previous documents are submitted again. */
   readonly refresh?: readonly string[] | undefined;
+  /** The version that the services of `refresh` move to. */
+  readonly upgrade?: { readonly definition: string; readonly version: string } | undefined;
   /** Its documents are edited copies of stored ones, and no user's files. */
   readonly isUnfiled?: boolean | undefined;
   /** Its new and changed services get the marks of `withMarks`. Absent in the submissions of releases before 0.31. */
@@ -46,10 +48,13 @@ export function asksRepair(submission: SubmissionOptions, service?: string): boo
   return typeof repair === "boolean" ? repair : service !== undefined && repair.includes(service);
 }
 
-/** How the user asks for that. */
-export function repairHint({ isStep }: SubmissionOptions, service?: string): string {
+/** How the user asks for that. Neither the console's forms nor a NetBox sync take `--repair`. */
+export function repairHint({ isStep, isUnfiled, refresh, upgrade }: SubmissionOptions, service?: string): string {
   if (isStep) return "add repair: true to the step";
-  return service === undefined ? "put that file alone with --repair" : `add --repair ${service}`;
+  if (isUnfiled === true) return "propose the change as configuration lines";
+  if (service === undefined) return "put that file alone with --repair";
+  const isRefresh = refresh !== undefined && upgrade === undefined;
+  return isRefresh ? `run: tenure service refresh ${service}` : `add --repair ${service}`;
 }
 
 /** For a user's documents that are not stored as a submission. */

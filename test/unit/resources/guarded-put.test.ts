@@ -1,6 +1,7 @@
 /** What the put of a user's documents refuses until they ask for it: a peer without policies, a wait, and harmful effects. */
 import { describe, expect, test } from "vitest";
 import { acceptsWholeTable } from "../../../resources/mapping/export-guard.ts";
+import { repairHint } from "../../../services/put/put-request.ts";
 import { cliLab } from "../../support/resources/cli-lab.ts";
 import { emptyLab, importedLab } from "../../support/resources/imported.ts";
 import { type ResourceLab, resource } from "../../support/resources/lab.ts";
@@ -220,6 +221,15 @@ describe("the value of another service", () => {
     await lab.put(named("b", "two"));
     lab.repair = false;
     expect(await refusals(lab, ...named("b", "three"))).toBe("");
+  });
+
+  test.for([
+    [{}, "add --repair b"],
+    [{ refresh: ["b"], upgrade: { definition: "b", version: "2" } }, "add --repair b"],
+    [{ refresh: ["b"] }, "run: tenure service refresh b"],
+    [{ isUnfiled: true }, "propose the change as configuration lines"],
+  ] as const)("is refused with a hint that the sender of %j can follow", ([submission, hint]) => {
+    expect(repairHint({ files: [], ...submission }, "b")).toBe(hint);
   });
 
   test("may be shared, and is then changed in one put of both", async () => {
