@@ -12,7 +12,9 @@ const MISSED = "door-code";
 
 test("a viewer reads a device whose secrets are guessed only once an operator has accepted the guess", async () => {
   await added("known", "ntp server 192.0.2.1");
-  const firewall = await added("fw1", `${MISSED} 4711`, "--profile cli-generic");
+  // Its configuration does not have the name by which Tenure knows it.
+  const firewall = await added("gate", `${MISSED} 4711`, "--profile cli-generic");
+  await cli.ok("device rename gate fw1");
   gainLine(firewall.device.running, `${MISSED} 4712`);
   await cli.tenure("drift fw1");
   const accepted = await cli.plan("plan create --device fw1 --direction accept");
