@@ -46,6 +46,8 @@ class EntryOrder {
   readonly #removed: ReadonlySet<ListEntry>;
   readonly #taken: Set<number | string>;
   readonly #temporary: ListEntry[] = [];
+  /** The old and the temporary entries, by number. */
+  readonly #present: Map<number, ListEntry>;
   /** The denies that go early without a stand-in. */
   readonly #lifted: ListEntry[] = [];
 
@@ -57,6 +59,7 @@ class EntryOrder {
     this.#added = missingFrom(old, goal);
     this.#removed = new Set(missingFrom(goal, old));
     this.#taken = new Set([...old, ...goal].flatMap(claimsOf));
+    this.#present = new Map(old.map((entry) => [entry.seq, entry]));
   }
 
   moves(): readonly EntryMove[] {
@@ -145,7 +148,21 @@ class EntryOrder {
 
   #standInFor(entry: ListEntry): StandIn | undefined {
     if (!this.#takesDetours() || this.#numbering.edits !== "insert") return undefined;
-    return this.#reserve(standInsFor(entry, this.#traits.twin));
+    const { twin } = this.#traits;
+    const beside = standInsFor(entry, twin);
+    const [other] = twin === undefined ? [] : (beside[0]?.entries ?? []);
+    return this.#reserve(beside) ?? (other && this.#reserve(this.#fartherAway({ ...other, seq: entry.seq })));
+  }
+
+  /** At the nearest free numbers above and below. It may pass each entry whose order to it decides no packet. */
+  #fartherAway(twin: ListEntry): readonly StandIn[] {
+    const mayPass = (other: ListEntry | undefined): boolean =>
+      other === undefined || isDeny(other) === isDeny(twin) || !overlaps(twin, other);
+    return [-1, 1].flatMap((step) => {
+      let seq = twin.seq + step;
+      while (this.#taken.has(seq) && mayPass(this.#present.get(seq))) seq += step;
+      return seq > 0 && !this.#taken.has(seq) ? { entries: [{ ...twin, seq }] } : [];
+    });
   }
 
   /** The first one that the device accepts beside all other entries. */
@@ -154,6 +171,7 @@ class EntryOrder {
     const found = candidates.find((each) => isFree(each) && !this.#blocksHost(each));
     for (const entry of found?.entries ?? []) {
       this.#temporary.push(entry);
+      this.#present.set(entry.seq, entry);
       for (const claim of claimsOf(entry)) this.#taken.add(claim);
     }
     return found;

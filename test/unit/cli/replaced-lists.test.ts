@@ -201,6 +201,24 @@ ip prefix-list L seq 5 permit 10.0.0.0/25`;
   });
 });
 
+test.for([
+  ["at the top", 0],
+  ["in the middle", 1],
+  ["above the last entry", -1],
+] as const)("an IOS access list has no gap when new entries %s have used up the numbers", ([, at]) => {
+  let rules = [IOS_ACL.rule(0), IOS_ACL.rule(1), "deny ip any any"];
+  let config = `${IOS_ACL.users}${listText(
+    IOS_ACL,
+    rules.map((rule, index) => `${String(index + 1)}0 ${rule}`),
+  )}`;
+  for (let id = 2; id < 14; id += 1) {
+    rules = rules.toSpliced(at, 0, IOS_ACL.rule(id));
+    const plan = loaded(IOS, config, replacement(IOS_ACL, rules));
+    expect([...plan.gaps, ...plan.undoGaps], `${config}${plan.commands.join("\n")}`).toEqual([]);
+    config = plan.text;
+  }
+});
+
 test("a comparison warns of a gap, unless the device commits at once", () => {
   const filled = (kind: ListKind) => compared(kind.model, kind.users, configOf(kind, [1, 2])).warnings;
   expect(filled(IOS_ACL)).toEqual([expect.stringMatching(/^no order of commands avoids a gap: .* L lacks/u)]);
