@@ -35,6 +35,7 @@ export function rowMatcher(expression: string): OutputFilter["matches"] | undefi
 
 function translated(part: string): string {
   if (/^\\[$/:_ ]$/u.test(part)) return part.slice(1);
+  if (/^\\[SDW]$/u.test(part)) return `[${part}-[${START}${END}]]`;
   return part.startsWith("[^") ? `${part.slice(0, -1)}-[${START}${END}]]` : (TRANSLATED[part] ?? part);
 }
 

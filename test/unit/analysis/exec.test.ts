@@ -149,6 +149,8 @@ interface Vlan1
     ["begin ^ab", "ab\n b c\n\nz"],
     ["begin none", ""],
     ["section ^ab", "ab\n b c"],
+    [String.raw`include ^\S`, "a 1\nab\nz"],
+    [String.raw`include \D1|c\W`, "a 1\n b 1"],
     ["include [^a-z ]", "a 1\n b 1"],
   ])("| %s", (filter, expected) => {
     expect(shown("a 1\n b 1\nab\n b c\n\nz\n", `show version | ${filter}`)).toBe(expected);
