@@ -214,6 +214,11 @@ export interface Capability<Spec = unknown> {
   readonly unsupported?: Readonly<Record<string, string>>;
   /** Like `unsupported`, but no device of the family has what the field means, so its absence is known. */
   readonly lacks?: Readonly<Record<string, string>>;
+  /**
+   * Fields whose nodes may not give their value, because a template elsewhere in the configuration overrides them. A
+   * document that omits such a field may state its nodes as native settings.
+   */
+  readonly overridable?: readonly string[];
   /** Remarks on supported fields, for the documentation. */
   readonly notes?: Readonly<Record<string, string>>;
 }

@@ -1,9 +1,9 @@
 /** The fields of an Interface that a configuration group or interface range may set. Each is unknown, while the rest is read. */
 import type { InterfaceSpec } from "../../kinds/interface.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
-import { fromTemplate, withUnread } from "../../mapping/unread-fields.ts";
+import { withUnread } from "../../mapping/unread-fields.ts";
 import { IP_MTUS, inheritedIpMtu } from "./inherited-fields.ts";
-import { type Read, inheritedFrom, keysOf, rangeOf, rangeOfUnit } from "./reading.ts";
+import { type Read, inheritedFrom, rangeOf, rangeOfUnit } from "./reading.ts";
 import { SWITCHING } from "./switchport.ts";
 
 type Reasons = Readonly<Record<string, string | undefined>>;
@@ -41,16 +41,6 @@ export function inheritedMode(root: ConfigNode, port: ConfigNode, unit: ConfigNo
 /** The MTU of an address family. */
 export function inheritedUnitMtu(root: ConfigNode, port: ConfigNode, unit: ConfigNode): string | undefined {
   return inheritedIpMtu(root, unit) ?? (unit.exists(IP_MTUS[0]) ? undefined : rangeOfUnit(root, port, unit, IP_MTUS));
-}
-
-/**
- * A port that is read from its own nodes lacks the groups that it applies. One may set the IP MTU, and the port's own
- * `mtu` is then no field, but a native setting.
- */
-export function unseenGroup(root: ConfigNode, port: ConfigNode, unit: ConfigNode): string | undefined {
-  const applied = [port, unit].flatMap((node) => keysOf(node, "apply-groups"));
-  const unseen = applied.find((name) => !name.includes("{node}") && !root.at("configuration/groups", name).exists());
-  return unseen && fromTemplate(`group ${unseen} (apply-groups)`);
 }
 
 export function unitSource(

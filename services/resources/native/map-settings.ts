@@ -6,6 +6,7 @@
  * from it. `evi: 2` is refused, because the object would have another `evi`.
  */
 import { isAtOrBelow, listPathText, pathsAndAncestors, subtreeRoots } from "../../../model/path.ts";
+import { capabilitiesOf } from "../../../resources/families.ts";
 import { valuesAt } from "../../../resources/lists.ts";
 import { ConfigNode } from "../../../resources/mapping/config-node.ts";
 import { type Location, ROOT, parentOf } from "../../../resources/mapping/location.ts";
@@ -137,20 +138,21 @@ function collision(settings: readonly MappedSetting[], object: MappedObject, alo
   const chosen = [...replaced].filter((each) => each.chosen);
   const without = replaced.size === chosen.length ? alone : readingOf(object, [...remaining, ...chosen]);
   const field = [alone.spec, without.spec]
-    .flatMap((before) => changedFields(object.spec, before, together))
+    .flatMap((before) => changedFields(object, before, together))
     .find((name) => !settings.every((each) => object.kept?.mayGive(each, name) === true));
   return field && `it belongs to the field ${field}; state it in spec, and delete this setting`;
 }
 
 /** A field that the document omits may lose the value that a new object would get, or get one that it cannot express. */
 function changedFields(
-  spec: unknown,
+  { spec, kind, family }: MappedObject,
   before: unknown,
   { spec: after, unreadFields = {} }: KnownReading,
 ): readonly string[] {
+  const { overridable = [] } = capabilitiesOf(family).get(kind) ?? {};
   return Object.keys(Object.assign({}, before, after)).filter((field) => {
-    const isOmitted =
-      valuesAt(spec, field).length === 0 && (valuesAt(after, field).length === 0 || field in unreadFields);
+    const isUnknown = field in unreadFields || overridable.includes(field);
+    const isOmitted = valuesAt(spec, field).length === 0 && (valuesAt(after, field).length === 0 || isUnknown);
     return !isOmitted && !isSameSpec(valuesAt(before, field), valuesAt(after, field));
   });
 }

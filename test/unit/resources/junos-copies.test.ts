@@ -7,6 +7,7 @@ import { valuesOf } from "../../support/resources/rebuild.ts";
 
 const LAG = "/configuration/interfaces/interface[name='ae71']";
 const GROUP = "/configuration/groups[name='core']/interfaces/interface[name='<ae*>']";
+const RANGE = "/configuration/interfaces/interface-range[name='core']";
 const unit = (number: number, path: string): string => `${LAG}/unit[name='${number}']/${path}`;
 const address = (number: number): string => unit(number, `family/inet/address[name='10.71.${number}.1/30']`);
 const renamed = (text: string): string => text.replaceAll("71", "72");
@@ -27,6 +28,7 @@ const core = (group: object, own: object = {}) => ({
   [address(0)]: undefined,
   ...own,
 });
+const inheriting = (template: object) => ({ ...template, [`${LAG}/mtu`]: 9192, [address(0)]: undefined });
 
 test.for([
   ["vlan-tagging and a tagged unit 0", tagged("vlan-tagging")],
@@ -42,6 +44,14 @@ test.for([
   ["a group that sets a description", core({ [`${GROUP}/description`]: "core" })],
   ["a group and its own IP MTU", core({ [`${GROUP}/mtu`]: 9000 }, { [unit(0, "family/inet/mtu")]: 9000 })],
   ["a group and tagged units", core({ [`${GROUP}/unit[name='<*>']/family/inet6/mtu`]: 9000 }, tagged("vlan-tagging"))],
+  [
+    "a top-level group that sets the IP MTU",
+    inheriting({ [`${GROUP}/unit[name='<*>']/family/inet/mtu`]: 9000, "/configuration/apply-groups": "core" }),
+  ],
+  [
+    "an interface range that sets the IP MTU",
+    inheriting({ [`${RANGE}/member[name='ae*']`]: undefined, [`${RANGE}/unit[name='0']/family/inet/mtu`]: 9000 }),
+  ],
 ] as const)("a LAG with %s", async ([, values]) => {
   const lab = await emptyLab("junos");
   await lab.configure({

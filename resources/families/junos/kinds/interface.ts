@@ -17,7 +17,7 @@ import {
   warnOfDynamicAddresses,
   warnOfVirtualAddresses,
 } from "../../../mapping/interface-addresses.ts";
-import { fromTemplate, unreadFields, unreadIfAbsent, withUnread } from "../../../mapping/unread-fields.ts";
+import { fromTemplate, unreadFields, unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { frameSize } from "../../../mapping/port-frame.ts";
 import { IP_MTUS, inheritedPortMtu } from "../inherited-fields.ts";
@@ -27,7 +27,6 @@ import {
   inheritedPortFields,
   inheritedUnitMtu,
   unitSource,
-  unseenGroup,
   warnOfInheritedFields,
   withInherited,
 } from "../inherited-port-fields.ts";
@@ -152,6 +151,7 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
   },
   delete: ownedNodesOnly,
   status: interfaceStatus,
+  overridable: ["mtu"],
   notes: {
     anycastGateway: "the mac of an IRB unit, for all its addresses",
     mtu: "port mtu + 14 (trunk: 18)",
@@ -272,8 +272,7 @@ function readPort(
     redundant: () => (isInImplicitVlan(root, port) ? ["switchport.vlan"] : []),
   };
   const instanceSource = vrf === undefined && inherited.has(`${port.key}.0`) ? INHERITS_INSTANCE : undefined;
-  const inheriting = withInherited(object, { ...sources, vrf: instanceSource });
-  return unreadIfAbsent(withUnread(inheriting, { mtu: frame !== undefined && unseenGroup(root, port, unit) }), {
+  return unreadIfAbsent(withInherited(object, { ...sources, vrf: instanceSource }), {
     description:
       inheritedFrom(root, port, ["description"]) ??
       rangeOf(root, port.key, ["description"]) ??
