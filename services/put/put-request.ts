@@ -44,7 +44,8 @@ export interface SubmissionOptions extends SubmittedFiles {
 
 /** Whether the request lets a service, or without a name each document, replace a newer decision. */
 export function asksRepair(submission: SubmissionOptions, service?: string): boolean {
-  const { repair = submission.keepsOverrides !== true } = submission;
+  // Nobody has asked for a retry.
+  const { repair = submission.keepsOverrides !== true && submission.retry === undefined } = submission;
   return typeof repair === "boolean" ? repair : service !== undefined && repair.includes(service);
 }
 

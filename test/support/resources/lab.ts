@@ -34,7 +34,7 @@ import { type MemoryDevice, canonicalText, presentInMemory } from "../../../serv
 import { requestInMemory } from "../../../services/put/memory/request-in-memory.ts";
 import { guardedPut } from "../../../services/put/guarded-put.ts";
 import type { PresentState } from "../../../services/put/present-state.ts";
-import { type PutRequest, guardedRequest } from "../../../services/put/put-request.ts";
+import { type PutRequest, guardedRequest, plainRequest } from "../../../services/put/put-request.ts";
 import { type ProposedPut, compilePut, put } from "../../../services/put/put.ts";
 import { observeChange } from "../../../services/ownership/observe-change.ts";
 import { acceptBody } from "../ownership-state.ts";
@@ -91,6 +91,12 @@ export class ResourceLab {
   async refusals(documents: Documents): Promise<readonly Diagnostic[]> {
     const result = await this.#propose(documents);
     return result.kind === "ok" ? [] : result.diagnostics;
+  }
+
+  /** As the server's retry of waiting services. */
+  async retry(...names: readonly string[]): Promise<void> {
+    const request = { ...plainRequest([]), submission: { files: [], retry: names } };
+    this.accept(valueOf(await guardedPut(request, this.#present())).proposal);
   }
 
   /** As `service remove`, which is no put. */

@@ -54,6 +54,29 @@ describe("a resource that needs missing configuration", () => {
     expect(await refusals(lab, peer({}, { wait: true }))).toContain("unfiltered-peer");
   });
 
+  test("keeps waiting if its automatic retry would take another service's value", async () => {
+    const named = (name: string, more: object = {}) => [
+      {
+        kind: "definition",
+        name,
+        version: "1",
+        rules: [{ path: "/configuration/system/host-name", value: name }],
+        ...more,
+      },
+      { kind: "service", name, definition: name, targets: ["r1"] },
+    ];
+    const resources = [{ kind: "BGPPeer", wait: true, spec: { address: "192.0.2.1", peerAs: BGP.asn } }];
+    const lab = Object.assign(await withoutBgp(), { repair: false });
+    await lab.put(named("first"));
+    await lab.put(named("second", { resources }));
+    await lab.put([bgp]);
+    await lab.retry("second");
+    expect([lab.status("first"), lab.text()]).toEqual(["consistent", expect.not.stringContaining("192.0.2.1")]);
+    lab.remove("first");
+    await lab.retry("second");
+    expect(lab.text()).toContain("192.0.2.1");
+  });
+
   test("behaves as before while its stored document is unchanged", async () => {
     const lab = await withoutBgp(false);
     await lab.put([peer()]);
