@@ -35,7 +35,8 @@ export function remedyCommand(
 ): string {
   switch (remedy) {
     case "refresh":
-      return `tenure service refresh ${service ?? "--all"}`;
+      // A refresh by name is also a repair, which undoes overrides and drift.
+      return "tenure service refresh --all";
     case "upgrade":
       return `tenure service upgrade ${name} ${service === undefined ? "" : `${service} `}--to ${/^\w[\w.-]*$/u.test(version) ? version : shellWord(version)}`;
     case "import":

@@ -306,7 +306,7 @@ describePeer("console", missingChromium, () => {
     await page.goto("services");
     await expectText(page.getByRole("row", { name: /^late /u }), /outdated[^]*targeted but not covered: late2/iu);
     await link("late").click();
-    await expectText(page.locator(".notice.warn"), /not covered: late2\. Run: tenure service refresh late/u);
+    await expectText(page.locator(".notice.warn"), /not covered: late2\. Run: tenure service refresh --all/u);
     await expectAccessible("outdated-service");
   });
 

@@ -62,7 +62,10 @@ describe("refresh", () => {
     expect((await api.cli("status")).out).toContain(
       "outdated services:\n  s: targeted but not covered: r2\n  s: targeted but not imported yet: new\nnext: tenure import new\nnext: tenure service refresh --all\n",
     );
-    expect((await api.cli("service", "show", "s")).out).toContain("selector role=leaf\n");
+    const shown = (await api.cli("service", "show", "s")).out;
+    expect(shown).toContain("selector role=leaf\n");
+    // A refresh by name would also undo overrides.
+    expect(shown).toContain("not covered: r2. Run: tenure service refresh --all\n");
     const { document, err } = await submitted("refresh", "--all");
     expect(document.refresh).toEqual(["s"]);
     expect(err).toContain("service s stays outdated: targeted but not imported yet: new");
