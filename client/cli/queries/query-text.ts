@@ -3,13 +3,13 @@ import { grouped } from "../../../model/grouped.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
 import { csv } from "../../../runtime/csv.ts";
 import { table } from "../output/table.ts";
-import { NO_KNOWN_MATCH, hasUnread, searchedText } from "../../../plan/text/search-text.ts";
+import { NO_KNOWN_MATCH, searchedText } from "../../../plan/text/search-text.ts";
 import { instantText, timeText } from "../output/value-text.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 import { peopleText } from "../../../contract/attribution.ts";
 
-export function resultTable({ rows, groups, answered, notes, reads }: QueryPage): string {
-  const none = hasUnread({ notes }) ? `${NO_KNOWN_MATCH}.` : "No matches.";
+export function resultTable({ rows, groups, answered, reads }: QueryPage, isPartial: boolean): string {
+  const none = isPartial ? `${NO_KNOWN_MATCH}.` : "No matches.";
   const empty = answered === 0 ? "No device could answer." : none;
   const readAt = readTimes(reads);
   const timeOf = (row: QueryRow): string => (reads ? timeText(readAt.get(row.device) ?? "") : changeText(row));

@@ -60,9 +60,16 @@ export function addQuery(program: Command, cli: CliRun): void {
         rows: pages.flatMap(({ rows }) => rows),
         groups: first.groups && pages.flatMap(({ groups = [] }) => groups),
       };
-      session.result(result, () => (options.as === "csv" ? resultCsv(result) : resultTable(result)));
+      const isPartial = hasUnread(result) || missesDevices(result, (revision ?? at) !== undefined);
+      session.result(result, () => (options.as === "csv" ? resultCsv(result) : resultTable(result, isPartial)));
       for (const line of noteLines(result)) session.remark(line);
-      return result.answered === 0 || hasUnread(result) ? ExitCode.failed : ExitCode.ok;
+      return result.answered === 0 || isPartial ? ExitCode.failed : ExitCode.ok;
     },
   });
+}
+
+/** A device has no rows to miss if its model lacks the path, or if the query is about a time before its import. */
+function missesDevices({ answered, devices, notes }: QueryPage, isPast: boolean): boolean {
+  const empty = notes.filter(({ reason }) => reason === "not-in-model" || (isPast && reason === "not-imported"));
+  return answered + new Set(empty.map(({ device }) => device)).size < devices;
 }

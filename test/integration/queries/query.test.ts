@@ -87,6 +87,17 @@ test("devices that cannot answer, or have drifted, are named", async () => {
   expect(await api.cli("query", "new", MTU)).toMatchObject({ code: 1, out: "No device could answer.\n" });
 });
 
+test("a query fails if it could not search a selected device that may have the path", async () => {
+  const api = await openTestApi();
+  await importConfig(api.store, "r1", ports({ name: "e1" }));
+  await importDevice(api.store, { id: "d1", name: "other" });
+  const query = (...more: string[]) => api.cli("query", "*", MTU, "--where", "value == 9000", ...more);
+  expect(await query()).toMatchObject({ code: 0, out: "No matches.\n" });
+  await api.store.putDevice({ device: deviceRecord("d2", { name: "new" }), actor: "t", key: "new" });
+  expect(await query()).toMatchObject({ code: 1, out: expect.stringMatching(/^Unknown: no match/u) });
+  expect(await query("--revision", "1")).toMatchObject({ code: 0, out: "No matches.\n" });
+});
+
 test("an old revision has the devices that it had then", async () => {
   const api = await openTestApi();
   const { store } = api;
