@@ -216,6 +216,11 @@ export interface DeviceJob extends Pick<TransactionHeader, "plan" | "unrelated" 
 export const WRITE_KINDS = ["edit", "commit", "confirm", "undo", "save"] as const;
 export type WriteKind = (typeof WRITE_KINDS)[number];
 
+/** The end of a window or of an approval does not stop these: they complete a write that was sent in time. */
+export function completesWrite(write: WriteKind): boolean {
+  return write === "confirm" || write === "save";
+}
+
 export interface FenceQuestion extends Claim {
   /** Lock token. Needed for writes before the decision. */
   readonly token: number;

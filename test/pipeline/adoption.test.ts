@@ -157,7 +157,7 @@ test("case 370: output grows with facts, not with nodes", async () => {
   expect(await tenure(0, "service", "show", "brief1")).toContain("owns 3 nodes in 2 objects (interface eth0, system)");
   expect(await tenure(0, "service", "show", "brief1", "--full")).toContain("[name='eth0']/mtu");
 
-  const put = (name, mtu, targets) => site.put(mtuService({ name, definition: name, mtu, targets }));
+  const put = (name, mtu, targets) => site.put(mtuService({ name, definition: name, mtu, targets }), { repair: true });
   const stale = await put("late", 1400, ["brief1", "brief2", "brief3"]);
   const first = await put("early", 1300, ["brief1", "brief2"]);
   await site.apply(first);

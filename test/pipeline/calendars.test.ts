@@ -7,6 +7,7 @@ import { webhookEvent } from "../../server/integrations/webhooks/webhook-event.t
 import type { Simulator } from "../../simulator/simulator.ts";
 import { type CalendarSite, calendarText, startCalendarSite, weekly } from "../support/calendar-site.ts";
 import { eventually } from "../support/eventually.ts";
+import { underExactPolicy } from "../support/exact-approvals.ts";
 import { failureOf, interfaceXml, mtuOn, mtuService, writesTo } from "../support/pipeline-site.ts";
 import { rawApi } from "../support/raw-api.ts";
 import { runInProcess } from "../support/run-cli.ts";
@@ -107,7 +108,7 @@ test("a per-device plan writes each device in its own window, and its canary fir
     ["b-early", "2031-02-07T22:00:00.000Z"],
     ["a-late", "2031-02-11T22:00:00.000Z"],
   ]);
-  await site.approve(plan);
+  await approve(plan, { until: "2031-02-28T00:00Z" });
   await site.moveTo("2031-02-04T23:00Z");
   expect([await stateOf(plan), written()]).toEqual(["held", []]);
   await site.moveTo("2031-02-05T22:00Z");
@@ -206,7 +207,7 @@ test("a drift plan waits, other plans warn of spoiling it, and accepting drift d
   const device = await deviceWith("drifted", weekly("sat"));
   device.edit(interfaceXml("eth1", "<mtu>1400</mtu>"));
   const enforce = await site.createPlan({ devices: ["drifted"], direction: "enforce" });
-  expect((await site.approve(enforce)).state).toBe("held");
+  expect((await underExactPolicy(site, () => site.approve(enforce))).state).toBe("held");
   const other = await site.plan((await change(["drifted"])).plan);
   expect(other.cautions?.join()).toContain(`plan ${enforce.plan} is scheduled for the window of calendar drifted`);
   await site.api.post(`/plans/${enforce.plan}/cancel`, {});
@@ -247,7 +248,7 @@ test.for([
   const plan = await change([name]);
   device.setFaults([{ id: "hold", operation, occurrence: 1, action: { kind: "hold", when: "after" } }]);
   setClock(`${day}T12:59:50Z`);
-  await site.approve(plan);
+  await approve(plan, { until: "2031-08-01T00:00Z" });
   await eventually("the write", () => device.heldBy("hold") || undefined);
   setClock(`${day}T13:00:01Z`);
   device.setFaults([]);

@@ -78,7 +78,8 @@ test("a plan that failed under a clock that was a month behind is in the status 
   const planned = await site.put(service);
   const action = { kind: "fail", tag: "operation-failed", message: "full" } as const;
   device.setFaults([{ id: "full", operation: "edit-config", occurrence: "every", action }]);
-  expect((await site.apply(planned)).state).toBe("aborted");
+  await site.api.post(`/plans/${planned.plan}/approve`, { digest: planned.digest, until: "+60d" });
+  expect((await site.waitForPlan(planned.plan)).state).toBe("aborted");
   vi.unstubAllGlobals();
   expect((await site.status()).failedPlans?.map(({ plan }) => plan)).toContain(planned.plan);
 });

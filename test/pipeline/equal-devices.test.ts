@@ -41,14 +41,16 @@ test("the refusal of a first change prints the command that tests one switch of 
   await cli.ok(`discover a* --out ${site.folder}/services`);
   await cli.apply(`service put ${site.folder}/services --adopt`);
   const service = linesService("more-ntp", ["a1", "a2", "a3"], [{ lines: LINE }]);
-  const { text } = await cli.tenure("service put @", service);
+  const { text } = await cli.tenure("service put @ --repair more-ntp", service);
   expect(text).toContain("a1, a2: no A-48 with release 15.2(4)E10 and commit class direct has passed a device test");
   const [, command] = /Run: tenure (.*)/u.exec(text);
   expect(command).toBe("device test a1 a3");
 
   const printed = await cli.ok(command);
   for (const [, plan] of printed.matchAll(/^\w+ (p-\w+): /gmu)) await site.apply(await site.plan(plan));
-  expect(await cli.apply("service put @", service)).toBe("applied: a1 applied, a2 applied, a3 applied.");
+  expect(await cli.apply("service put @ --repair more-ntp", service)).toBe(
+    "applied: a1 applied, a2 applied, a3 applied.",
+  );
   expect(await cli.ok("device show a2")).toMatch(/^test +covered by the test of a1$/mu);
   expect((await cli.tenure("device test a2")).text).toContain("a2 is already covered by the test of a1.");
 });

@@ -1,7 +1,7 @@
 /** The guard of calendars. Workflows wait so that they pass it, but only the guard decides whether a write is sent. */
 import { readHeader } from "../../base/stored/plan-document.ts";
 import { stateAt } from "../../../analysis/calendars/open-times.ts";
-import type { WriteKind } from "../../../contract/transaction-record.ts";
+import { type WriteKind, completesWrite } from "../../../contract/transaction-record.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { OpenDevice } from "../../../graph/transactions/transaction-journal.ts";
@@ -22,13 +22,12 @@ export async function closedInPreflight(
   return closedDevices(store, plan, ids);
 }
 
-/** A confirm or a save completes a write that was sent in time. */
 export async function closedAtFence(
   store: GraphStore,
   { record, progress }: OpenDevice,
   write: WriteKind,
 ): Promise<readonly Reason[]> {
-  if (write === "confirm" || write === "save") return [];
+  if (completesWrite(write)) return [];
   return closedDevices(store, record.plan, [progress.device]);
 }
 

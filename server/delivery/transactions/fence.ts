@@ -12,6 +12,7 @@ import {
   type ReportedFacts,
   type TransactionHeader,
   type WriteKind,
+  completesWrite,
   isUndoingRest,
 } from "../../../contract/transaction-record.ts";
 import { stillNeeded } from "../../../plan/approval/approvals.ts";
@@ -40,7 +41,8 @@ export async function askFence(store: GraphStore, question: FenceQuestion): Prom
     // The worker holds a session and the device's locks. It retries, until the transaction runs out of time and aborts.
     await store.graph.requireWithin(GRAPH_PATIENCE_MS);
     const unapproved = await approvalRefusal(store, asked.record, asked.record.timing.zone);
-    const refusal = unapproved ?? (await guardRefusal(store, asked, write));
+    const isExcused = unapproved?.code === "expired" && completesWrite(write);
+    const refusal = (isExcused ? undefined : unapproved) ?? (await guardRefusal(store, asked, write));
     if (refusal !== undefined) return store.claim.confirm().then(() => ({ refusal }));
   }
   return store.transactions.advance(question, (open, now) => {

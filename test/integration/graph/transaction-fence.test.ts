@@ -52,17 +52,20 @@ async function approvedTransaction(progress: Partial<DeviceProgress> = {}) {
   return { store, context, target, time, ask, answers, decide };
 }
 
-test("a lost lock, a pause, expiry and the end of the plan stop every write but an undo", async () => {
-  const { store, time, ask, answers } = await approvedTransaction({ commitClass: "self-guarded" });
+test("an expired approval stops a new write, and lets a sent one be confirmed and saved", async () => {
+  const { time, ask, answers } = await approvedTransaction({ commitClass: "self-guarded" });
+  time.now = EXPIRES;
+  expect([await answers(), await ask("save")]).toEqual(["expired expired ok ok", "ok"]);
+});
+
+test("a lost lock, a pause and the end of the plan stop every write but an undo", async () => {
+  const { store, ask, answers } = await approvedTransaction({ commitClass: "self-guarded" });
   expect(await answers()).toBe("ok ok ok ok");
   await store.locks.reap("p1");
   expect(await answers()).toBe("lock-lost lock-lost lock-lost ok");
   await store.updateDevice({ id: "d1", set: { state: "paused" }, actor: "t", key: "pause" });
   expect(await answers()).toBe("paused paused paused ok");
   expect(await ask("save")).toBe("paused");
-  time.now = EXPIRES;
-  expect(await answers()).toBe("expired expired expired ok");
-  expect(await ask("save")).toBe("expired");
   await store.recordPlanState({
     plan: "p1",
     state: "cancelled",
