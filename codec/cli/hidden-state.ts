@@ -13,6 +13,7 @@ export interface HiddenStateSource {
   readonly negateErased?: boolean;
   readonly rewrite?: string;
   readonly warning?: string;
+  readonly loss?: string;
 }
 
 export interface HiddenStateRule

@@ -23,7 +23,7 @@ export interface DeviceBreaks {
 /** Other objects may be built in, as a class or an SNMP view is, or be created by their first use, as a VLAN is. */
 const MUST_EXIST =
   /^(?:(?:ip )?vrf|route-map|key chain|(?:[\w-]+ ){0,2}(?:prefix|access|as-path|[\w-]*community)[- ]list) /u;
-const STATEMENT = /^(?:[^:]+:)?(?:VLAN|VRF|ACL|(?:ip-)?vrf|user|address|(?:\w+-)+(?:list|map|chain|policy))-/u;
+const STATEMENT = /^(?:[^:]+:)?(?:VLAN|VRF|ACL|(?:ip-)?vrf|user|address|daemon|(?:\w+-)+(?:list|map|chain|policy))-/u;
 const MAX_STATEMENT = 100;
 const SHOWN_DEVICES = 5;
 
@@ -34,6 +34,13 @@ export function brokenReferences(effects: readonly StoredText[]): readonly Broke
     const isBroken = code === "removed-while-used" || (code === "missing-target" && MUST_EXIST.test(label));
     return isBroken ? { statement: statementOf(label), message } : [];
   });
+}
+
+/** The warnings about a section's commands for which the profile names a loss. */
+export function hiddenLosses(warnings: readonly StoredText[]): readonly BrokenReference[] {
+  return warnings.flatMap(({ code, values: [statements = []] = [], message }) =>
+    code === "hidden-loss" ? [statements].flat().map((statement) => ({ statement, message })) : [],
+  );
 }
 
 /** A port has the statement that the state check takes too. A long path keeps its end, which has the name. */
@@ -55,8 +62,9 @@ export function unstatedBreaks(
     .flatMap(({ name, breaks }) => breaks.map((each) => ({ name, ...each })))
     .filter(({ name, statement }) => !stated.includes(statement) && !stated.includes(`${name}:${statement}`));
   return groupBy(unstated, ({ message }) => message).map((same) => {
-    const [{ statement, message }] = same;
-    const names = same.map(({ name }) => name);
-    return { problem: `${namesText(names, SHOWN_DEVICES)}: ${message}`, statements: [statement] };
+    const [{ message }] = same;
+    const names = [...new Set(same.map(({ name }) => name))];
+    const statements = [...new Set(same.map(({ statement }) => statement))];
+    return { problem: `${namesText(names, SHOWN_DEVICES)}: ${message}`, statements };
   });
 }

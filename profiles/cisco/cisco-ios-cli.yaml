@@ -397,6 +397,14 @@ dialect:
       ifBefore: vtp mode server
       unlessAfter: vtp mode (transparent|off)
       warning: this switch is a VTP server, so the change spreads to every switch of its VTP domain
+    # Ports of other switches may be in the VLAN. VTP runs only on trunks, and a new switch is a server without any.
+    - on: remove
+      line: '^vlan (?<id>\d+)$'
+      ifBefore: vtp mode server
+      ifAfter: interface * > switchport mode trunk || interface * > switchport mode dynamic ...
+      unlessAfter: vtp mode (transparent|off)
+      warning: this switch is a VTP server, so the change spreads to every switch of its VTP domain
+      loss: VLAN-$id
     - on: set
       line: '^vlan \d+( > |$)'
       unlessAfter: vtp mode ...

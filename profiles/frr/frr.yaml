@@ -295,6 +295,7 @@ dialect:
       ifBefore: interface <port> > link-params
       unlessAfter: interface $port > ip ospf area ... || router ospf ... > network ...
       warning: a port with link-params is in no area. If its former area was removed, ospfd crashes on this line; restart ospfd first
+      loss: daemon-ospfd
     - on: remove
       line: '^(?:interface [^>]+ > ip ospf|router ospf[^>]* > network \S+) area (?<area>\S+)|^router ospf(?: [^>]+)?$'
       ifBefore: interface * > link-params
@@ -305,11 +306,13 @@ dialect:
       ifBefore: $instance > address-family ... > aggregate-address ...
       unlessAfter: frr version 8.* ...
       warning: bgpd 10 can crash on this change while an aggregate covers a network line; make it in a maintenance window
+      loss: daemon-bgpd
     - on: remove
       line: '^(?<instance>router bgp [^>]+) > no bgp network import-check$'
       ifBefore: $instance > address-family ... > aggregate-address ...
       unlessAfter: frr version 8.* ...
       warning: bgpd 10 can crash on this change while an aggregate covers a network line; make it in a maintenance window
+      loss: daemon-bgpd
   policy:
     filters:
       - kind: route-map

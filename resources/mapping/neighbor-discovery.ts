@@ -62,9 +62,15 @@ export function withNeighborDiscovery(
       "entries",
       "the attached ACL does not permit IPv6 neighbor discovery, so permitted traffic may stop when the neighbor cache " +
         `expires; ${remedy}, or accept this with neighborDiscovery: false`,
+      mayDropAlready(present) ? undefined : "add one of these to the document",
     );
   }
   return entries;
+}
+
+/** The ACL is attached, and is not known to permit neighbor discovery. A put that only adopts or edits it adds no harm. */
+function mayDropAlready({ spec, nodes = [] }: ResourceRequest<AclSpec>["present"] = {}): boolean {
+  return nodes.length > 1 && (spec === undefined || (spec.neighborDiscovery !== true && drops(spec)));
 }
 
 function needsDefault(spec: AclSpec): boolean {

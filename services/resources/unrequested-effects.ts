@@ -2,6 +2,7 @@
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import type { DeviceChange } from "../ownership/apply-changes.ts";
 import { UNREQUESTED_EFFECT } from "../unrequested-effect.ts";
+import { replacedItems } from "./replaced-items.ts";
 import { resourceError } from "./resource-yields.ts";
 
 export function unrequestedEffects(
@@ -10,10 +11,14 @@ export function unrequestedEffects(
 ): readonly Diagnostic[] {
   return changes
     .flatMap(({ service, edits }) => (guarded.has(service) ? edits : []))
-    .flatMap(({ resource, warnings }) =>
-      warnings.flatMap(({ remedy, ...note }): Diagnostic | [] => {
+    .flatMap((edit) =>
+      [...edit.warnings, ...replacedItems(edit)].flatMap(({ remedy, ...note }): Diagnostic | [] => {
         if (remedy === undefined) return [];
-        return { ...resourceError(resource, { ...note, reason: "InvalidArgument" }), code: UNREQUESTED_EFFECT, remedy };
+        return {
+          ...resourceError(edit.resource, { ...note, reason: "InvalidArgument" }),
+          code: UNREQUESTED_EFFECT,
+          remedy,
+        };
       }),
     );
 }

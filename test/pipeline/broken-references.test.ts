@@ -48,3 +48,12 @@ test("a port in use is deleted only with the statement for that port", async () 
   });
   await cli.plan("load source @ --expect-loss source:Loopback5", "no interface Loopback5");
 });
+
+test("a VTP server with a trunk deletes a VLAN only with a statement", async () => {
+  await added("vtp", "vlan 40\ninterface GigabitEthernet0/1\n switchport mode trunk");
+  expect(await cli.tenure("load vtp @", "no vlan 40")).toMatchObject({
+    code: 1,
+    text: expect.stringMatching(/VTP domain.* --expect-loss VLAN-40$/mu),
+  });
+  expect(await cli.apply("load vtp @ --expect-loss VLAN-40", "no vlan 40")).toMatch(APPLIED);
+});

@@ -45,15 +45,24 @@ function forNewLine(task: Task, rules: readonly HiddenStateRule[], edit: LineEdi
 /** Each warning appears once, with all its lines. */
 export function hiddenStateWarnings(task: Task, edits: readonly LineEdit[]): readonly CodedText[] {
   const found = edits.flatMap((edit) =>
-    rulesFor(task, edit).flatMap(({ identity, warning }) => (warning === undefined ? [] : { edit, identity, warning })),
+    rulesFor(task, edit).flatMap((rule) => (rule.warning === undefined ? [] : { edit, rule, warning: rule.warning })),
   );
   const byWarning = grouped(found, ({ warning }) => warning);
   return Array.from(byWarning, ([warning, causes]) => {
-    const own = causes.map(({ edit }) => edit);
-    const rules = [...new Set(causes.map(({ identity }) => identity))];
+    const own = [...new Set(causes.map(({ edit }) => edit))];
+    const rules = [...new Set(causes.map(({ rule }) => rule.identity))];
     const values = [rules, own.map(({ action }) => action), own.map(quotedLine)];
-    return coded("hidden-state", values, `${editsText(own)}: ${warning}`);
+    const losses = [...new Set(causes.flatMap(({ edit, rule }) => lossOf(rule, edit) ?? []))];
+    const message = `${editsText(own)}: ${warning}`;
+    return losses.length === 0
+      ? coded("hidden-state", values, message)
+      : coded("hidden-loss", [losses, ...values], message);
   });
+}
+
+/** The statement that the edit needs, with the groups of the rule's `line` filled in. */
+function lossOf({ line, loss }: HiddenStateRule, edit: LineEdit): string | undefined {
+  return loss?.replaceAll(/\$(\w+)/gu, (word, name: string) => line.exec(fullText(edit))?.groups?.[name] ?? word);
 }
 
 /** A block stands for the lines in it. */

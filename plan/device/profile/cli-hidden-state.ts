@@ -27,7 +27,9 @@ const rule = z
     negateErased: z.boolean().exactOptional().describe("Also negates the lines that a removal erases in its block."),
     rewrite: selector.exactOptional().describe("Lines that are removed and written again after a removal."),
     warning: text.exactOptional().describe("A warning for the plan."),
+    loss: text.exactOptional().describe("The plan is refused with the warning until --expect-loss has this word."),
   })
+  .refine(({ loss, warning }) => loss === undefined || warning !== undefined, "loss needs a warning")
   .refine(({ on, first, verify }) => on === "set" || (first ?? verify) === undefined, "first and verify need on: set")
   .refine(({ on, negateErased }) => on === "remove" || negateErased === undefined, "negateErased needs on: remove")
   .refine(({ on, rewrite }) => on === "remove" || rewrite === undefined, "rewrite needs on: remove");

@@ -1,11 +1,14 @@
 /** The statements that the broken references of a plan need. */
 import { expect, test } from "vitest";
+import { dialectOf } from "../../../codec/cli/dialect.ts";
+import { commandsBetween } from "../../../plan/cli/commands.ts";
 import { expectedLossLines } from "../../../plan/review/header-review.ts";
-import { brokenReferences, unstatedBreaks } from "../../../plan/state/broken-references.ts";
+import { brokenReferences, hiddenLosses, unstatedBreaks } from "../../../plan/state/broken-references.ts";
 import { isStatement } from "../../../plan/state/stated-losses.ts";
 import { refuseUnstatedLosses } from "../../../server/delivery/plans/planning/unstated-losses.ts";
 import { changeReader } from "../../../services/resources/read-change.ts";
 import { cliModel } from "../../support/cli/dialects.ts";
+import { valueOf } from "../../support/results.ts";
 
 const frr = await cliModel("frr");
 const LIST = "ip prefix-list OWN seq 5 permit 10.0.0.0/8\n";
@@ -114,4 +117,36 @@ test("the refusal of a source's plan can name a command that takes the statement
   const request = { options: {}, submission } as Parameters<typeof refuseUnstatedLosses>[0];
   const refuse = () => refuseUnstatedLosses(request, [{ problem: "r1: in use", statements: ["VLAN-30"] }]);
   expect(refuse).toThrow(/intended, run: tenure service refresh --expect-loss VLAN-30$/u);
+});
+
+function hiddenStatements({ schema, read }: typeof ios, before: string, after: string, stated?: string[]): string[] {
+  const { warnings } = valueOf(commandsBetween(dialectOf(schema), read(before), read(after)));
+  return unstatedBreaks([{ name: "r1", breaks: hiddenLosses(warnings) }], stated).flatMap((each) => each.statements);
+}
+
+test.for([
+  ["server", "trunk", ["VLAN-30", "VLAN-40"]],
+  ["server", "dynamic desirable", ["VLAN-30", "VLAN-40"]],
+  ["server", "access", []],
+  ["transparent", "trunk", []],
+] as const)("deleting VLANs in VTP mode %s, with a port in mode %s, needs %j", ([vtp, mode, expected]) => {
+  const rest = `vtp mode ${vtp}\ninterface GigabitEthernet0/1\n switchport mode ${mode}\n`;
+  const before = `${rest}vlan 30\n name old\nvlan 40\n`;
+  expect(hiddenStatements(ios, before, rest).sort()).toEqual(expected);
+  expect(hiddenStatements(ios, before, rest, ["VLAN-30"])).toEqual(expected.slice(1));
+  expect(hiddenStatements(ios, before, `${rest}vlan 30\nvlan 40\nvlan 50\n`), "no deletion").toEqual([]);
+});
+
+test.for([
+  ["daemon-ospfd", "interface e1\n link-params\n  enable\nrouter ospf\n", " mpls-te on\n"],
+  [
+    "daemon-bgpd",
+    "router bgp 64500\n address-family ipv4 unicast\n  aggregate-address 10.0.0.0/8\n",
+    " no bgp network import-check\n",
+  ],
+])("a line that can crash FRR needs the statement %s", ([statement, config, line]) => {
+  const before = `frr version 10.3\n${config}`;
+  expect(hiddenStatements(frr, before, before + line)).toEqual([statement]);
+  expect(hiddenStatements(frr, before, before + line, [statement])).toEqual([]);
+  expect(expectedLossLines([statement])).toEqual([`Expected loss: ${statement}.`]);
 });

@@ -274,3 +274,27 @@ describe("the value of another service", () => {
     expect(await refusals(lab, ...named("c", "two"))).toBe("");
   });
 });
+
+describe("an IPv6 ACL that drops neighbor discovery", () => {
+  const WEB = { name: "web", version: "ipv6", entries: [{ action: "permit", protocol: "tcp" }] };
+  const attach = [{ interface: "ge-0/0/1.0", direction: "in" }];
+  const acl = (more: object = {}) => resource("ACL", "web", { ...WEB, attach, ...more });
+  const labWith = async (spec: object): Promise<ResourceLab> => {
+    const port = { name: "ge-0/0/1.0", ipv6: ["2001:db8::1/64"] };
+    const lab = await importedLab("junos", [
+      ["Interface", port],
+      ["ACL", spec],
+    ]);
+    return Object.assign(lab, { isGuarded: true });
+  };
+
+  test("is attached only if the document decides", async () => {
+    const lab = await labWith(WEB);
+    expect(await refusals(lab, acl())).toMatch(/^unrequested-effect .*neighbor discovery/u);
+    for (const neighborDiscovery of [true, false]) expect(await refusals(lab, acl({ neighborDiscovery }))).toBe("");
+  });
+
+  test("is adopted if it is attached already", async () => {
+    expect(await refusals(await labWith({ ...WEB, attach, neighborDiscovery: false }), acl())).toBe("");
+  });
+});

@@ -11,7 +11,8 @@ import { sharedDocument } from "../../../../graph/documents/shared-documents.ts"
 import { planRequirement } from "../consent/plan-requirement.ts";
 import { type PlanHeader, headerDocument, planHeader } from "../../../../plan/documents/plan-document.ts";
 import type { PutNotes } from "../../../../plan/documents/difference.ts";
-import { brokenReferences } from "../../../../plan/state/broken-references.ts";
+import { cliNotes } from "../../../../plan/documents/cli-notes.ts";
+import { brokenReferences, hiddenLosses } from "../../../../plan/state/broken-references.ts";
 import type { RevisionBody } from "../../../../services/desired-state.ts";
 import { changedStatuses, statusChanges, withFiles } from "./status-changes.ts";
 import { canonicalText, readFormat } from "../../../../graph/documents/typed-documents.ts";
@@ -238,7 +239,7 @@ async function reviewSections(
     if ((options.agent ?? options.late) === undefined) await recordDriftAtPlanning(context, direction, document);
     const { impact, write, cli, effects } = document;
     const sessionRisk = effects?.find(({ kind }) => kind === "session")?.message;
-    const breaks = brokenReferences(effects ?? []);
+    const breaks = [...brokenReferences(effects ?? []), ...hiddenLosses(cliNotes(cli).warnings)];
     outlines.push({ device, name, section, operations, impact, write, sessionRisk, breaks, unsure: cli?.unsure });
   }
   return outlines;
