@@ -17,7 +17,7 @@ const NO_MODE = /^(?:s\d|vrf:.*)$/u;
 const TOP_MODE = /^config(?:-s-[^-]+)?$/u;
 /** IOS shortens a longer name in configuration mode. */
 const SHORTENED_LENGTH = 20;
-const RENAME = /^(?:no\s+)?host(?:n|na|nam|name)?(?:\s|$)/iu;
+const RENAME = /^(?:(?:no|default)\s+host(?:n|na|nam|name)?(?:\s|$)|host(?:n|na|nam|name)?\s+"?(?<name>[^\s".]+))/iu;
 
 /** `#` alone starts a comment, unless the log's other prompts have no host either. */
 export function promptOf(row: string, lacksHosts = false): Prompt | undefined {
@@ -49,14 +49,15 @@ export function checkOneHost(rows: readonly HostRow[]): void {
   const firstRows = new Map<string, number>();
   const earlierNames = new Map<string, string>();
   let current = { name: "", since: 1 };
-  let isRenamed = false;
+  /** From the last command. Empty for the default name, which may be any. */
+  let newName: string | undefined;
   for (const { number, prompt, command, isLoaded } of rows) {
     if (prompt !== undefined && prompt.host !== "" && !isSameName(prompt, current.name)) {
       const own = earlierNames.get(current.name) ?? current.name;
-      if (isRenamed) earlierNames.set(prompt.host, own);
+      if (newName !== undefined && showsName(prompt.host, newName)) earlierNames.set(prompt.host, own);
       current = { name: prompt.host, since: number };
     }
-    isRenamed = isLoaded && prompt?.mode !== undefined ? RENAME.test(command) : isRenamed && prompt === undefined;
+    if (prompt !== undefined) newName = isLoaded && prompt.mode !== undefined ? newNameIn(command) : undefined;
     const host = [...earlierNames].find(([name]) => isSameStart(name, current.name))?.[1] ?? current.name;
     if (isLoaded && host !== "" && !firstRows.has(host)) firstRows.set(host, current.since);
   }
@@ -64,6 +65,16 @@ export function checkOneHost(rows: readonly HostRow[]): void {
   if (second === undefined) return;
   const hosts = Array.from(firstRows, ([name, number]) => `${name} from line ${String(number)}`).join(", ");
   throw new CliTextError({ number: second }, `the prompts name several hosts: ${hosts}; use one text for each device`);
+}
+
+function newNameIn(command: string): string | undefined {
+  const match = RENAME.exec(command);
+  return match === null ? undefined : (match.groups?.["name"] ?? "");
+}
+
+/** A prompt may have the domain too. */
+function showsName(host: string, name: string): boolean {
+  return name === "" || isSameStart(host.replace(/\..*/u, ""), name);
 }
 
 function isSameName({ host, mode }: Prompt, name: string): boolean {

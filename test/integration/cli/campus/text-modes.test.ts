@@ -91,6 +91,7 @@ describe.for(["ios", "eos", "frr"] as const)("on %s", (platform) => {
         "several hosts: a from line 1, b from line 3",
       ],
       [`a#conf t\n${ONE}\n shut\nb#conf t\n${TWO}\n shut`, "several hosts: a from line 1, b from line 4"],
+      [`a(config)#hostname new-a\nb(config)#${TWO}\nb(config-if)#shut`, "several hosts: a from line 1, b from line 2"],
       ["a(config-if)#shutdown\na(config-if)#end", "a block that the text does not enter"],
       ["Extended IP access list GUESTS\n    10 permit ip any any", "use the lines of show running-config"],
       [`${ONE}\n> shutdown`, "remove the line or its quote mark"],
