@@ -62,7 +62,7 @@ export function checkTextLimit(text: string): void {
 export const MAX_DEPTH = 32;
 const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY-----/u;
 /** Its words introduce no secret. */
-const PUBLIC_TEXT = /^(?:\S*banner|header) |-----BEGIN CERTIFICATE/u;
+export const PUBLIC_TEXT = /^(?:\S*banner|header) |-----BEGIN CERTIFICATE/u;
 
 /** Throws CliTextError for a block that does not end. */
 export function splitLines(text: string, layout: Layout): readonly Line[] {

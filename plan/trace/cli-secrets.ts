@@ -1,11 +1,12 @@
-/** Replaces the secrets of CLI text. A line's pattern says where its secret is; without one, the broadest guess does. */
+/** Replaces the secrets of CLI text. A line's pattern says where its secret is; without one, the broadest guess comes first. */
 import type { Dialect } from "../../codec/cli/dialect.ts";
 import { matchLine, wordsOf } from "../../codec/cli/match-line.ts";
 import { type Pattern, UNMATCHED } from "../../codec/cli/pattern.ts";
 import { hiddenStart } from "../../codec/cli/secret-rules.ts";
-import { type Line, located, splitLines } from "../../codec/cli/split-lines.ts";
+import { type Line, PUBLIC_TEXT, isIgnoredRow, located, splitLines } from "../../codec/cli/split-lines.ts";
 import { abbreviationEnd } from "../../codec/cli/typed/typed-secrets.ts";
 import { Pseudonyms } from "./pseudonyms.ts";
+import { UnknownWords } from "./unknown-words.ts";
 
 const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY-----[^]*?(?:-----END [A-Z ]*-----|$)/gu;
 /** Its password may have any character. */
@@ -33,13 +34,25 @@ export function withoutGuessedSecret(
   return row.slice(0, row.indexOf(text) + start) + names.of(text.slice(start));
 }
 
+/** Gets a row of output that has lost its guessed secret. */
+type RowMask = (row: string) => string;
+
 export class CliRedaction {
   readonly names: Pseudonyms;
+  /** It learns the words of the known lines, so it is applied after all of them are seen. */
+  readonly unknown: UnknownWords;
+  readonly #knownLines = new Set<string>();
   readonly #dialect: Dialect;
 
   constructor(dialect: Dialect) {
     this.#dialect = dialect;
     this.names = new Pseudonyms(keywordsBelow(dialect.root));
+    this.unknown = new UnknownWords(dialect, this.names);
+  }
+
+  /** Whether `lines` has seen this line, with a pattern and without a secret. */
+  isKnown(text: string): boolean {
+    return this.#knownLines.has(text);
   }
 
   /** For a configuration. */
@@ -57,6 +70,10 @@ export class CliRedaction {
         isExplained && !URL_LOGIN.test(known)
           ? known
           : withoutGuessedSecret(known, this.names, this.#dialect.secrets, above);
+      if (isExplained) this.unknown.allow(guessed);
+      if (isExplained && guessed === text) this.#knownLines.add(text);
+      // It ends the text block.
+      this.unknown.allow(/\n\s*(\S+)$/u.exec(body ?? "")?.[1] ?? "");
       return {
         ...line,
         text: this.names.conceal(guessed),
@@ -73,15 +90,17 @@ export class CliRedaction {
   }
 
   /** For the output of any command. It may be a configuration, or a part of one. */
-  output(text: string): string {
+  output(text: string, mask: RowMask = (row) => row): string {
     const plain = withoutPrivateKeys(text.replace(/\r{0,2}\n|\r/gu, "\n"), this.names);
     const split = located("output", () => splitLines(plain, this.#dialect));
-    if (split.kind === "error") return this.#unfinished(plain);
+    if (split.kind === "error") return this.#unfinished(plain, mask);
     const rows = plain.split("\n");
     const redacted = new Map<number, string | undefined>();
     const place = (line: Line, shown: Line | undefined): void => {
-      for (const [at, row] of this.#rowsOf(rows, line, shown?.text ?? "").entries())
-        redacted.set(line.number - 1 + at, row);
+      const masksRows = line.body !== undefined && !PUBLIC_TEXT.test(line.text);
+      const head = shown?.text ?? "";
+      for (const [at, row] of this.#rowsOf(rows, line, line.body === undefined ? mask(head) : head).entries())
+        redacted.set(line.number - 1 + at, row !== undefined && masksRows ? mask(row) : row);
       for (const [at, child] of line.children.entries()) place(child, shown?.children[at]);
     };
     const shown = this.lines(split.value);
@@ -90,12 +109,13 @@ export class CliRedaction {
   }
 
   /** The output ends inside a text block, so the rows before that block are read as lines. */
-  #unfinished(text: string): string {
+  #unfinished(text: string, mask: RowMask): string {
     const rows = text.split("\n");
     const opens = (row: string): boolean => this.#dialect.blocks.some(({ start }) => start.test(row.trimStart()));
     const at = rows.findLastIndex(opens);
-    if (at <= 0) return this.message(text);
-    return `${this.output(rows.slice(0, at).join("\n"))}\n${this.message(rows.slice(at).join("\n"))}`;
+    const before = at <= 0 ? [] : [this.output(rows.slice(0, at).join("\n"), mask)];
+    const rest = rows.slice(Math.max(at, 0)).map((row) => this.#row(row));
+    return [...before, ...rest.map((row) => (isIgnoredRow(this.#dialect, row) ? row : mask(row)))].join("\n");
   }
 
   /** What replaces each row of a line. A line of several rows that has a secret becomes one row. */

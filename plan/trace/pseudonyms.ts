@@ -5,7 +5,7 @@ import { PSEUDONYM_STEM } from "../../model/trace.ts";
 const SHORTEST = 4;
 const PHRASE_WORDS = 3;
 /** A small number, or an address. The end of a line that is taken for a secret often has these. */
-const ORDINARY = /^(?:\d{1,5}|\d+(?:\.\d+){3}(?:\/\d+)?|[\da-f]*:[\da-f:]*:[\da-f:]*(?:\/\d+)?)$/iu;
+export const ORDINARY = /^(?:\d{1,5}|\d+(?:\.\d+){3}(?:\/\d+)?|[\da-f]*:[\da-f:]*:[\da-f:]*(?:\/\d+)?)$/iu;
 const WORD_START = String.raw`(?<![^\s"'\x60=,(\[>])`;
 const WORD_END = String.raw`(?=$|[\s"'\x60,;:)\]/?<]|\.(?:\s|$))`;
 
@@ -13,6 +13,7 @@ export class Pseudonyms {
   readonly #names = new Map<string, string>();
   /** The name for each form in which a secret, or a word of it, may appear. */
   readonly #forms = new Map<string, string>();
+  readonly #words = new Map<string, string>();
   readonly #keywords: ReadonlySet<string>;
   #search: RegExp | undefined;
 
@@ -23,7 +24,7 @@ export class Pseudonyms {
 
   of(secret: string): string {
     return getOrCreate(this.#names, secret, () => {
-      const name = this.#forms.get(secret) ?? PSEUDONYM_STEM + String(this.#names.size + 1).padStart(2, "0");
+      const name = this.#forms.get(secret) ?? this.#nextName();
       const words = secret.split(/[\s"]+/u);
       // The plain words of a passphrase occur elsewhere too, as do those of a sentence that was taken for a secret.
       const unusual = words.filter((word) => /[^a-z.,]/u.test(word.slice(1)));
@@ -33,6 +34,11 @@ export class Pseudonyms {
       this.#search = undefined;
       return name;
     });
+  }
+
+  /** For a word that may as well be an ordinary one. `conceal` does not search for it. */
+  ofWord(word: string): string {
+    return getOrCreate(this.#words, word, () => this.#nextName());
   }
 
   /** Replaces the secrets that have a name. */
@@ -54,6 +60,10 @@ export class Pseudonyms {
       const inside = given.filter((secret) => this.#isDistinct(secret));
       return inside.reduce((left, secret) => left.replaceAll(secret, () => this.of(secret)), word);
     });
+  }
+
+  #nextName(): string {
+    return PSEUDONYM_STEM + String(this.#names.size + this.#words.size + 1).padStart(2, "0");
   }
 
   #isDistinct(word: string): boolean {

@@ -18,24 +18,50 @@ export interface RawSession {
 
 interface Redaction {
   readonly names: Pseudonyms;
-  readonly redact: (event: RawEvent) => string;
+  /** `request` is the last text that was sent. Without it, the words of the event are only collected. */
+  readonly redact: (event: RawEvent, request?: string) => string;
 }
+
+const SHOWS_CONFIGURATION = /^(?:do )?sh\w* (?:ru|star|session-c)/iu;
+const PROMPT_END = /[#>$%\]]$/u;
 
 export function redactedEvents(session: RawSession): readonly TraceEvent[] {
   const { names, redact } = session.provider === "cli" ? cliRedaction(session) : dataRedaction(session);
   for (const secret of [...session.secrets, ...session.events.flatMap(({ secrets = [] }) => secrets)]) names.of(secret);
-  // A later message may show that a word of an earlier one is a secret.
+  // A later message may show that a word of an earlier one is a secret, or is none.
   for (const event of session.events) redact(event);
-  return session.events.map((event) => ({ ms: event.ms, kind: event.kind, text: redact(event) }));
+  let request = "";
+  return session.events.map((event) => {
+    if (event.kind === "sent") request = event.text;
+    return { ms: event.ms, kind: event.kind, text: redact(event, request) };
+  });
 }
 
-function cliRedaction({ profile }: RawSession): Redaction {
+/** Only configuration commands, and their answers, have `secrets`. */
+function cliRedaction({ profile, events }: RawSession): Redaction {
   const cli = new CliRedaction(readDialect(profile.dialect ?? {}));
-  return {
-    names: cli.names,
-    redact: ({ kind, text, secrets = [] }) =>
-      cli.names.concealKnown(kind === "received" ? cli.output(text) : cli.message(text), secrets),
+  const { show = "", failures = [], header } = profile.shell ?? {};
+  const messages = [/^%/u, ...[...failures, header ?? []].flat().map((each) => new RegExp(each, "u"))];
+  const commands = events.flatMap(({ kind, text, secrets }) => (kind === "sent" && secrets !== undefined ? text : []));
+  const output = (text: string, request = ""): string => {
+    const isConfiguration = SHOWS_CONFIGURATION.test(request) || (show !== "" && `${request} `.startsWith(`${show} `));
+    if (!isConfiguration) return cli.output(text);
+    const last = cli.message(text.slice(text.lastIndexOf("\n") + 1));
+    const isMessage = (row: string): boolean =>
+      (row === last && PROMPT_END.test(row)) || messages.some((each) => each.test(row.trim()));
+    return cli.output(text, (row) => (isMessage(row) ? row : cli.unknown.masked(row)));
   };
+  const redact = ({ kind, text, secrets }: RawEvent, request?: string): string => {
+    const shown = cli.names.concealKnown(
+      kind === "received" ? output(text, request) : cli.message(text),
+      secrets ?? [],
+    );
+    if (request === undefined) return shown;
+    if (kind === "note") return cli.unknown.withoutEcho(shown, commands);
+    if (secrets === undefined) return shown;
+    return kind === "sent" ? cli.unknown.masked(shown) : cli.unknown.withoutEcho(shown, [request]);
+  };
+  return { names: cli.names, redact };
 }
 
 function dataRedaction({ provider, profile, schema }: RawSession): Redaction {

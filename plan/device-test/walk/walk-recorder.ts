@@ -21,7 +21,7 @@ export class WalkRecorder {
   }
 
   add({ secrets, ...step }: WalkStep, { output, isRefused, lines }: StepAnswer): void {
-    const { names } = this.#redaction;
+    const { names, unknown } = this.#redaction;
     const rows = rowsOf(this.#redaction.lines(lines));
     const nested = linesOfRows([...step.blocks, "."].map((text, depth) => " ".repeat(depth) + text));
     const command =
@@ -29,6 +29,11 @@ export class WalkRecorder {
         ? withoutGuessedSecret(step.command, names, this.#dialect.secrets, step.blocks)
         : secrets.reduce((text, secret) => withLastReplaced(text, secret, names.of(secret)), step.command);
     const hidden = step.command.split(" ").filter((word) => !command.split(" ").includes(word));
+    const change = changeBetween(this.#rows, rows);
+    const added = [...new Set(change?.added).difference(new Set(this.#rows))];
+    const [head = ""] = command.split("\n");
+    if (secrets !== undefined && step.purpose !== "restore") unknown.allow(head);
+    if (added.length > 0 && added.every((row) => this.#redaction.isKnown(row.trim()))) unknown.allowKeywords(head);
     this.#steps.push({
       ...step,
       blocks: rowsOf(this.#redaction.lines(nested))
@@ -37,7 +42,7 @@ export class WalkRecorder {
       command,
       output: names.concealKnown(this.#redaction.message(output), hidden),
       isRefused,
-      change: changeBetween(this.#rows, rows),
+      change,
     });
     this.#rows = rows;
   }
@@ -46,19 +51,20 @@ export class WalkRecorder {
     this.#skipped.push({ origin, reason: this.#redaction.message(reason) });
   }
 
-  /** A later line may have shown that a word of an earlier one is a secret. */
+  /** A later line may have shown that a word of an earlier one is a secret, or is none. */
   part(): WalkPart {
-    const conceal = (text: string): string => this.#redaction.names.conceal(text);
+    const { names, unknown } = this.#redaction;
+    const conceal = (text: string): string => unknown.masked(names.conceal(text));
     return {
       start: this.#start.map(conceal),
       steps: this.#steps.map(({ blocks, command, output, change, ...step }) => ({
         ...step,
         blocks: blocks.map(conceal),
         command: conceal(command),
-        output: conceal(output),
+        output: unknown.withoutEcho(names.conceal(output), [...blocks, command]),
         change: change && { ...change, added: change.added.map(conceal) },
       })),
-      skipped: this.#skipped.map(({ origin, reason }) => ({ origin, reason: conceal(reason) })),
+      skipped: this.#skipped.map(({ origin, reason }) => ({ origin, reason: names.conceal(reason) })),
     };
   }
 }

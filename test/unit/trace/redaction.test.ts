@@ -4,6 +4,9 @@ import type { RawEvent } from "../../../model/trace.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { loadProfile } from "../../../client/cli/offline/profile-file.ts";
 import { standardProfile } from "../../../plan/device/profile/standard-profile.ts";
+import { readDialect } from "../../../codec/cli/dialect.ts";
+import { linesOfRows } from "../../../plan/device-test/walk/walk-record.ts";
+import { WalkRecorder } from "../../../plan/device-test/walk/walk-recorder.ts";
 import { type RawSession, redactedEvents } from "../../../plan/trace/redact-session.ts";
 import { valueOf } from "../../support/results.ts";
 
@@ -52,6 +55,62 @@ edge#`;
     config.split("\n").map((row) => row.split(" ", 2).join(" ")),
   );
   expect(text).toMatch(/community hidden\d\d RO\n[^]*Keep your keys safe/u);
+});
+
+test("a line without a pattern keeps only public words, in a read, a command, its echo and an error", async () => {
+  const config = `hostname edge
+door-code planted edge 192.0.2.1 30
+macro name edge
+door-code Planted-2
+@
+% Error opening nvram
+end
+edge#`;
+  const events: RawEvent[] = [
+    { kind: "sent", text: "show version" },
+    received("Cisco IOS Software, Version 15.2\nedge#"),
+    { kind: "sent", text: "show running-config" },
+    received(config),
+    { kind: "sent", text: "gate-code planted3", secrets: [] },
+    { kind: "received", text: "% Invalid input: 'planted3'\nedge(config)#", secrets: [] },
+    { kind: "note", text: 'edge refused "gate-code planted3"' },
+  ];
+  const texts = redacted(await shell("cisco-ios-cli"), events);
+  expect(texts.map((text) => text.replace(/hidden\d\d/gu, "*"))).toEqual(
+    events.map(({ text }) => text.replace(/planted[-\d]*/giu, "*")),
+  );
+});
+
+test("a read-only device's configuration keeps its layout and its prompt", async () => {
+  const config = 'config door\n    edit "planted1"\n        set code planted2\n    next\nend\nfw (root) #';
+  const events: RawEvent[] = [{ kind: "sent", text: "show" }, received(config)];
+  expect(redacted(await shell("fortinet-fortios-cli"), events)[1]?.replace(/hidden\d\d/gu, "*")).toBe(
+    'config *\n    edit "*"\n        set * *\n    next\nend\nfw (root) #',
+  );
+});
+
+test("an unknown word is hidden also at the start of a continued row", async () => {
+  const events: RawEvent[] = [{ kind: "sent", text: "/export" }, received("/door\nadd code=\\\n    planted\n[a@r1] >")];
+  expect(redacted(await shell("mikrotik-routeros-cli"), events)[1]).toMatch(
+    /^\/door\nadd code=hidden\d\d\n\[a@r1\] >$/u,
+  );
+});
+
+test("a walk's record hides the words of unknown lines, and keeps another spelling of a known line", async () => {
+  const start = ["door-code planted1", "router ospf"];
+  const recorder = new WalkRecorder(readDialect((await loadProfile("frr")).dialect ?? {}), linesOfRows(start));
+  const type = (blocks: string[], command: string, rows: string[], output = ""): void =>
+    recorder.add(
+      { purpose: "type", blocks, command, secrets: undefined },
+      { output, isRefused: false, lines: linesOfRows(rows) },
+    );
+  type([], "gate-code planted", start, "% planted is too short");
+  type(["router ospf"], "ospf oldstyle", [...start, " compatible rfc1583"]);
+  type([], "gate-code planted-2", [...start, " compatible rfc1583", "gate-code planted-2"]);
+  const part = recorder.part();
+  expect(JSON.stringify(part)).not.toContain("planted");
+  expect(part.steps[1]?.command).toBe("ospf oldstyle");
+  expect(part.steps[2]?.change?.added).toEqual([part.steps[2]?.command]);
 });
 
 test("a secret of several rows is replaced whole, also if the output is cut off", async () => {
