@@ -7,6 +7,7 @@ import type { PlanCaption } from "./workflows/apply-report.ts";
 
 interface People {
   readonly requestedBy?: string | undefined;
+  readonly plannedAgainBy?: string | undefined;
   readonly agent?: string | undefined;
   readonly approvers?: readonly string[] | undefined;
 }
@@ -15,9 +16,14 @@ export function requester(commit: CommitLink | undefined, authors: readonly stri
   return commit?.pullRequest?.author ?? (authors.join(", ") || undefined);
 }
 
-/** `anna via ci, approved by ben`. */
-export function peopleText(actor: string | undefined, { requestedBy, agent, approvers = [] }: People): string {
-  const person = [...new Set([requestedBy, actor])].filter(Boolean).join(" via ") + (agent ? ` (agent ${agent})` : "");
+/** `anna via ci, approved by ben`, or `anna, planned again by carl, approved by ben`. */
+export function peopleText(actor: string | undefined, people: People): string {
+  const { requestedBy, plannedAgainBy, agent, approvers = [] } = people;
+  const names =
+    plannedAgainBy === undefined
+      ? [...new Set([requestedBy, actor])].filter(Boolean).join(" via ")
+      : `${requestedBy ?? "unknown"}, planned again by ${plannedAgainBy}`;
+  const person = names + (agent ? ` (agent ${agent})` : "");
   return approvers.length === 0 ? person : `${person}, approved by ${approvers.join(", ")}`;
 }
 

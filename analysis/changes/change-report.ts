@@ -35,11 +35,14 @@ export interface ReportRow {
   readonly title: string;
   readonly ticket?: string | undefined;
   readonly author?: string | undefined;
+  readonly plannedAgainBy?: string | undefined;
   readonly agent?: string | undefined;
   readonly approvers: readonly string[];
   /** The approvers whose names Tenure did not verify. */
   readonly unverified?: readonly string[] | undefined;
   readonly change?: string | undefined;
+  readonly reverts?: string | undefined;
+  readonly revertedBy?: string | undefined;
   readonly plan?: string | undefined;
   readonly commit?: string | undefined;
   readonly pullRequest?: string | undefined;

@@ -1,6 +1,15 @@
 import { type Html, html, page, row, table } from "../../plan/text/html.ts";
 import type { ChangeReport, ReportOutcome, ReportRow } from "./change-report.ts";
-import { approversText, authorText, gapLines, outcomeText, readLines, summaryLine, timeIn } from "./report-wording.ts";
+import {
+  approversText,
+  authorText,
+  detailText,
+  gapLines,
+  outcomeText,
+  readLines,
+  summaryLine,
+  timeIn,
+} from "./report-wording.ts";
 
 const HEAD = ["Time", "Devices", "Title", "Ticket", "Author", "Approvers", "Outcome"];
 
@@ -28,7 +37,7 @@ ${table("Writes to devices and out-of-band changes", HEAD, rows)}`;
 }
 
 function changeRow(change: ReportRow, zone: string): Html {
-  const { time, devices, title, ticket = "", outcome, detail = "", plan, pullRequest } = change;
+  const { time, devices, title, ticket = "", outcome, plan, pullRequest } = change;
   const sources = [plan, pullRequest].flatMap((each) => (each === undefined ? [] : html`<p><code>${each}</code></p>`));
   return row([
     timeIn(zone, time),
@@ -37,6 +46,6 @@ function changeRow(change: ReportRow, zone: string): Html {
     ticket,
     authorText(change),
     approversText(change),
-    html`<p class="${STYLES[outcome]}">${outcomeText(outcome)}</p><p>${detail}</p>`,
+    html`<p class="${STYLES[outcome]}">${outcomeText(outcome)}</p><p>${detailText(change)}</p>`,
   ]);
 }

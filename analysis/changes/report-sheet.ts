@@ -1,6 +1,6 @@
 /** The change report as the cells of a spreadsheet. */
 import type { ChangeReport, ReportRow } from "./change-report.ts";
-import { approversText, authorText, timeIn } from "./report-wording.ts";
+import { approversText, authorText, detailText, timeIn } from "./report-wording.ts";
 
 export const SHEET_COLUMNS = [
   "time",
@@ -33,6 +33,7 @@ function cellsOf(row: ReportRow, zone: string): Cells {
     devices: row.devices.join(", "),
     author: authorText(row),
     approvers: approversText(row),
+    detail: detailText(row),
     pull_request: row.pullRequest,
   };
 }

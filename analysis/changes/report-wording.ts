@@ -16,8 +16,17 @@ export function outcomeText(outcome: ReportOutcome): string {
   return outcome.replaceAll("-", " ");
 }
 
-export function authorText({ author = "unknown", agent }: Pick<ReportRow, "author" | "agent">): string {
-  return agent === undefined ? author : `${author} (agent ${agent})`;
+export function authorText(row: Pick<ReportRow, "author" | "plannedAgainBy" | "agent">): string {
+  const { author = "unknown", plannedAgainBy, agent } = row;
+  const person = agent === undefined ? author : `${author} (agent ${agent})`;
+  return plannedAgainBy === undefined ? person : `${person}, planned again by ${plannedAgainBy}`;
+}
+
+/** For the forms that have no links. */
+export function detailText({ reverts, revertedBy, detail }: ReportRow): string {
+  return [detail, reverts && `reverts ${reverts}`, revertedBy && `reverted by ${revertedBy}`]
+    .filter(Boolean)
+    .join("; ");
 }
 
 /** Such as `From 2030-01-01 00:00:00Z until 2030-02-01 00:00:00Z on site=ams: 12 applied, 1 out of band.` */

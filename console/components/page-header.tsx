@@ -1,5 +1,5 @@
 import { type ReactNode, useId } from "react";
-import { Text } from "./text.tsx";
+import { Message, Text } from "./text.tsx";
 
 interface HeaderProps {
   readonly title: string;
@@ -26,7 +26,7 @@ export function PageHeader({ title, status, reason, about, children }: HeaderPro
         </div>
         {reason !== undefined && (
           <blockquote>
-            <Text>{reason}</Text>
+            <Message>{reason}</Message>
           </blockquote>
         )}
         <p className="muted">{about}</p>

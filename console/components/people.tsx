@@ -4,18 +4,19 @@ import { Name } from "./text.tsx";
 
 interface PeopleProps {
   readonly actor: string | undefined;
-  readonly of: Pick<RevisionLine, "requestedBy" | "agent" | "approvers">;
+  readonly of: Pick<RevisionLine, "requestedBy" | "plannedAgainBy" | "agent" | "approvers">;
 }
 
 /** The person behind a change, above its approvers. */
-export function People({ actor, of: { requestedBy = actor, agent, approvers = [] } }: PeopleProps): ReactNode {
+export function People({ actor, of }: PeopleProps): ReactNode {
+  const { requestedBy = actor, plannedAgainBy, agent, approvers = [] } = of;
   return (
     <>
       <Name>{requestedBy}</Name>
       {requestedBy !== actor && (
         <span className="muted">
-          {" "}
-          via <Name>{actor}</Name>
+          {plannedAgainBy === undefined ? " via " : ", planned again by "}
+          <Name>{plannedAgainBy ?? actor}</Name>
         </span>
       )}
       <AgentMark agent={agent} />

@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import { Fragment, type ReactNode } from "react";
 import type { Item } from "../../model/item.ts";
 import { type Value, displayValue } from "../../model/value.ts";
 import { stepWords } from "../../plan/review/path-words.ts";
@@ -54,8 +54,18 @@ export function Path({ children }: { readonly children: string }): ReactNode {
 
 const PATH_IN_TEXT = /(?<!\S)(\/\S+\/\S+)/u;
 
-/** A sentence that may quote a device's error. A path in it wraps between its steps. */
+/** It may quote a person's comment or a device's error, and keeps their line breaks. */
 export function Message({ children }: { readonly children: string }): ReactNode {
+  return children.split(/\r?\n/u).map((line, index) => (
+    <Fragment key={index}>
+      {index > 0 && <br />}
+      <MessageLine>{line}</MessageLine>
+    </Fragment>
+  ));
+}
+
+/** A path in it wraps between its steps. */
+function MessageLine({ children }: { readonly children: string }): ReactNode {
   return children
     .split(PATH_IN_TEXT)
     .map((part, index) =>

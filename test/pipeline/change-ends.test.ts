@@ -157,9 +157,13 @@ test("a stricter policy makes a pending change need approval at once, which can 
     reason: expect.stringContaining("1 of 2 approvals"),
   });
   expect(await site.refusal(approve(plan))).toMatchObject({ code: "already-approved" });
-  await rawApi({ dataFolder: site.folder, actor: "reviewer2" }).post(`/plans/${plan.plan}/approve`, {
-    digest: plan.digest,
+  const reviewer = rawApi({ dataFolder: site.folder, actor: "reviewer2" });
+  expect(await reviewer.get(`/plans/${plan.plan}/actions`)).toMatchObject({
+    state: "partial",
+    approve: { allowed: true },
   });
+  const { digest } = await reviewer.get(`/plans/${plan.plan}/review`);
+  await reviewer.post(`/plans/${plan.plan}/approve`, { digest });
   expect((await site.plan(plan.plan)).change.status).toBe("pending");
   await comeBack(late);
   await statusWhen(plan, "applied");

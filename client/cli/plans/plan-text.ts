@@ -85,13 +85,14 @@ export function decisionText({ plan, state, waitsFor }: DecisionAnswer): string 
 }
 
 export function createdText(
-  { author, requestedBy, agent, opened }: Pick<PlanSummary, "author" | "requestedBy" | "agent" | "opened">,
+  plan: Pick<PlanSummary, "author" | "requestedBy" | "plannedAgainBy" | "agent" | "opened">,
   window: PlanDetail["requestedWindow"],
   commit?: string,
 ): string {
+  const { author, requestedBy, plannedAgainBy, agent, opened } = plan;
   const when = window === undefined ? timeText(opened) : `to be applied ${requestedText(window, shownZone())}`;
   const source = commit === undefined ? "" : ` from commit ${commit}`;
-  return `Created by ${peopleText(author, { requestedBy, agent })}${source}, ${when}.`;
+  return `Created by ${peopleText(author, { requestedBy, plannedAgainBy, agent })}${source}, ${when}.`;
 }
 
 /** A comment that fits in the heading, and cannot end its parentheses there. */

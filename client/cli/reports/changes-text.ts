@@ -25,7 +25,7 @@ export function reportText(report: ChangeReport, zone: string): string {
     row.change ?? "-",
     ...requestCells(row),
     words.approversText(row) || "-",
-    words.outcomeText(row.outcome) + (row.detail ? `: ${clipped(row.detail, WIDTHS.detail)}` : ""),
+    [words.outcomeText(row.outcome), clipped(words.detailText(row), WIDTHS.detail)].filter(Boolean).join(": "),
   ]);
   const head = ["time", "change", "devices", "title", "ticket", "author", "approvers", "outcome"];
   const closing = linesText(closingLines(report, zone));
@@ -42,7 +42,9 @@ export function closingLines(report: ChangeReport, zone: string): readonly strin
   ];
 }
 
-function requestCells(request: Pick<ReportRow, "devices" | "title" | "ticket" | "author" | "agent">): string[] {
+function requestCells(
+  request: Pick<ReportRow, "devices" | "title" | "ticket" | "author" | "plannedAgainBy" | "agent">,
+): string[] {
   const { devices, title, ticket = "-" } = request;
   return [
     namesText(devices, SHOWN_DEVICES) || "-",

@@ -96,6 +96,7 @@ function Chip({ day, entry }: { readonly day: string; readonly entry: Entry }): 
 }
 
 function changeWord({ status, isClosed }: Entry): string {
+  if (status === "applied") return "Applied";
   if (isClosed === true || status === "needs-attention") return "Blocked";
   return status === "needs-approval" ? "Requested" : "Scheduled";
 }

@@ -1,11 +1,12 @@
 /** A button for a change that needs no other input. Its dialog asks for the title, ticket and window, and opens the plan. */
 import { useMutation } from "@tanstack/react-query";
-import { type ReactNode, useId, useState } from "react";
+import { type ReactNode, useState } from "react";
 import { useNavigate } from "react-router";
 import type { StartedSubmission } from "../../../contract/api/common.ts";
 import { url } from "../../api/request.ts";
 import { finished } from "../../api/submissions.ts";
 import { Failure } from "../../components/feedback.tsx";
+import { CloseButton, FormDialog } from "../../components/form-dialog.tsx";
 import { Sentence } from "../../components/text.tsx";
 import type { Permissions } from "../propose/checked-request.ts";
 import { RefusalOptions } from "../propose/permission-fields.tsx";
@@ -32,10 +33,6 @@ export function RequestButton(props: ButtonProps): ReactNode {
   );
 }
 
-function showModal(dialog: HTMLDialogElement | null): void {
-  if (dialog?.open === false) dialog.showModal();
-}
-
 function RequestDialog({
   label,
   about,
@@ -43,7 +40,6 @@ function RequestDialog({
   send,
   onClose,
 }: ButtonProps & { readonly onClose: () => void }): ReactNode {
-  const id = useId();
   const Fields = hasNoWindow === true ? LabelFields : RequestFields;
   const navigate = useNavigate();
   const [details, setDetails] = useState<RequestDetails>({});
@@ -59,30 +55,19 @@ function RequestDialog({
     },
   });
   return (
-    <dialog ref={showModal} className="card request" aria-labelledby={id} onClose={onClose}>
-      <form
-        className="stack padded"
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (!submit.isPending) submit.mutate();
-        }}
-      >
-        <h2 id={id}>{label}</h2>
-        <p>
-          <Sentence>{`${about} You see the plan next, and nothing changes until it is approved.`}</Sentence>
-        </p>
-        <Fields value={details} onChange={setDetails} />
-        <Failure error={submit.error} />
-        <RefusalOptions error={submit.error} value={permissions} onChange={setPermissions} />
-        <div className="row">
-          <button type="submit" className="primary" aria-disabled={submit.isPending}>
-            {submit.isPending ? "Planning…" : "Submit for approval"}
-          </button>
-          <button type="button" onClick={({ currentTarget }) => currentTarget.closest("dialog")?.close()}>
-            Cancel
-          </button>
-        </div>
-      </form>
-    </dialog>
+    <FormDialog title={label} onSubmit={() => !submit.isPending && submit.mutate()} onClose={onClose}>
+      <p>
+        <Sentence>{`${about} You see the plan next, and nothing changes until it is approved.`}</Sentence>
+      </p>
+      <Fields value={details} onChange={setDetails} />
+      <Failure error={submit.error} />
+      <RefusalOptions error={submit.error} value={permissions} onChange={setPermissions} />
+      <div className="row">
+        <button type="submit" className="primary" aria-disabled={submit.isPending}>
+          {submit.isPending ? "Planning…" : "Submit for approval"}
+        </button>
+        <CloseButton>Cancel</CloseButton>
+      </div>
+    </FormDialog>
   );
 }

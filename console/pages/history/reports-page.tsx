@@ -130,7 +130,18 @@ function Subject({ row }: { readonly row: ReportRow }): ReactNode {
       {address === undefined ? title : <Link to={address}>{title}</Link>}
       <Hint text={row.ticket} />
       <Hint text={row.detail} />
+      <Related relation="Reverts" change={row.reverts} />
+      <Related relation="Reverted by" change={row.revertedBy} />
     </>
+  );
+}
+
+function Related({ relation, change }: { readonly relation: string; readonly change: string | undefined }): ReactNode {
+  if (change === undefined) return null;
+  return (
+    <p className="hint">
+      {relation} <Links to="plans" names={[change]} />
+    </p>
   );
 }
 

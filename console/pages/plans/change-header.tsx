@@ -52,16 +52,22 @@ export function ChangeHeader({ plan, isNew, children }: HeaderProps): ReactNode 
 
 function About({ plan }: { readonly plan: PlanDetail }): ReactNode {
   const isFirst = (plan.change?.id ?? plan.plan) === plan.plan;
+  const { reverts = plan.reverts, revertedBy } = plan.change ?? {};
   return (
     <>
-      {plan.isProcedure === true ? "Procedure" : "Change"} <Name>{plan.change?.id ?? plan.plan}</Name>
-      {isFirst ? ", requested" : `, with plan ${plan.plan}`} by{" "}
-      <People actor={plan.author} of={{ requestedBy: plan.requestedBy, agent: plan.agent }} /> on{" "}
+      {plan.isProcedure === true ? "Procedure" : "Change"} <Name>{plan.change?.id ?? plan.plan}</Name>, requested by{" "}
+      <People actor={plan.author} of={{ ...plan, approvers: [] }} />
+      {isFirst ? " on " : `, with plan ${plan.plan} of `}
       <Time at={plan.opened} />
       <Commit commit={plan.commit} />
-      {plan.reverts !== undefined && (
+      {reverts !== undefined && (
         <>
-          . It reverts <Links to="plans" names={[plan.reverts]} />
+          . It reverts <Links to="plans" names={[reverts]} />
+        </>
+      )}
+      {revertedBy !== undefined && (
+        <>
+          . It was reverted by <Links to="plans" names={[revertedBy]} />
         </>
       )}
     </>

@@ -17,7 +17,7 @@ import { useRole } from "../identity/session.ts";
 import { teamClock } from "./change-status.tsx";
 import { MoveWindow } from "./move-window.tsx";
 import { PlanButtons } from "./plan-actions.tsx";
-import { approveLabel, asOffered, statedStart } from "./plan-labels.ts";
+import { approveLabel, asOffered, statedStart, statedWindow } from "./plan-labels.ts";
 import { type TypedWindow, WindowFields } from "./window-fields.tsx";
 
 interface DecisionProps {
@@ -42,13 +42,15 @@ export function Decision({ plan, review, actions, isNew }: DecisionProps): React
   });
   const isUndecided = plan.state === "waiting" || plan.state === "held";
   const approve = actions && asOffered(actions.approve);
-  const hasWindow = statedStart(plan) !== undefined || plan.requestedWindow !== undefined;
+  const hasWindow = statedWindow(plan) !== undefined;
   const failure = <Failure error={decide.error} />;
   return (
     <Card title="Review">
       <div className="stack padded">
         <strong>{review.summary}</strong>
-        <Lines lines={[...timeLines(plan), ...review.terms, ...splitCautions(plan).terms, ...gitLines(plan)]} />
+        <Lines
+          lines={[...timeLines(plan), ...termLines(plan, review), ...splitCautions(plan).terms, ...gitLines(plan)]}
+        />
         {plan.state === "waiting" && approve !== undefined && <WhyNot plan={plan} approve={approve} />}
         {actions?.needsWindow !== undefined && <Text>{`It needs a new window, because ${actions.needsWindow}.`}</Text>}
         {isUndecided && hasWindow && actions?.refresh.allowed === true && <MoveWindow plan={plan} />}
@@ -80,6 +82,13 @@ function timeLines({ window, requestedWindow, schedule = [] }: PlanDetail): read
   const requested = requestedWindow && requestedText(requestedWindow, teamZone());
   const stated = window?.at === undefined ? requested : spanText({ from: Date.parse(window.at), until }, teamZone());
   return [...(stated === undefined ? [] : [`Window: ${stated}`]), ...schedule.flatMap(slotLines)];
+}
+
+/** Once no approval is awaited, the approvers take the place of what was required. */
+function termLines({ state, approvers = [] }: PlanDetail, { terms, approvalTerms }: PlanReviewPage): readonly string[] {
+  if (state === "waiting") return terms;
+  const others = terms.filter((term) => !approvalTerms.includes(term));
+  return approvers.length === 0 ? others : [...others, `Approved by ${approvers.join(", ")}.`];
 }
 
 function gitLines({ leavesBehind = [] }: PlanDetail): readonly string[] {

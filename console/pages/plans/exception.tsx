@@ -5,7 +5,7 @@ import { api } from "../../api/request.ts";
 import { Failure } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
 import { TextField } from "../../components/text-field.tsx";
-import { Sentence, Text } from "../../components/text.tsx";
+import { Sentence, Text, Time } from "../../components/text.tsx";
 
 interface ExceptionProps {
   readonly plan: PlanDetail;
@@ -18,7 +18,12 @@ export function Exception({ plan, actions }: ExceptionProps): ReactNode {
   return (
     <Card title="Outside its window">
       <div className="padded">
-        {actions.except?.allowed === true ? (
+        {plan.exceptionsFrom !== undefined ? (
+          <p>
+            An exception lasts four hours, so <Text>{plan.exceptionsBy}</Text> can grant it on this page from{" "}
+            <Time at={plan.exceptionsFrom} />.
+          </p>
+        ) : actions.except?.allowed === true ? (
           <ExceptionForm plan={plan.plan} />
         ) : (
           <ExceptionHint exceptionsBy={plan.exceptionsBy} />

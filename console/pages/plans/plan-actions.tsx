@@ -5,6 +5,7 @@ import { useAction, useNewPlan } from "../../api/queries.ts";
 import { api } from "../../api/request.ts";
 import { Failure } from "../../components/feedback.tsx";
 import { RequestButton } from "../changes/request-button.tsx";
+import { CancelButton } from "./cancel-button.tsx";
 import { asOffered } from "./plan-labels.ts";
 
 /** Asked again as soon as the displayed plan changes, so that no button of an earlier state stays. */
@@ -48,8 +49,9 @@ const ACTIONS: readonly PlanAction[] = [
     label: "Plan a revert",
     name: "revert",
     helps: (plan) =>
-      suggests(plan, "revert") ||
-      (plan.state === "applied" && (plan.revision !== undefined || plan.isProcedure === true)),
+      plan.change?.revertedBy === undefined &&
+      (suggests(plan, "revert") ||
+        (plan.state === "applied" && (plan.revision !== undefined || plan.isProcedure === true))),
   },
   { label: "Cancel the change", name: "cancel" },
 ];
@@ -64,14 +66,16 @@ interface ButtonsProps {
 export function PlanButtons({ plan, actions, place }: ButtonsProps): ReactNode {
   const input = { params: { plan: plan.plan }, body: {} };
   const step = plan.procedure?.confirmation;
-  const act = useAction((name: Exclude<PlanAction["name"], "refresh" | "revert">) =>
+  const act = useAction((name: Exclude<PlanAction["name"], "refresh" | "revert" | "cancel">) =>
     name === "back" || name === "continue"
       ? api.call("POST /v1/plans/:plan/continue", { ...input, body: { step, back: name === "back" || undefined } })
       : api.call(`POST /v1/plans/:plan/${name}`, input),
   );
   const newPlan = useNewPlan(() => api.call("POST /v1/plans/:plan/refresh", input));
   const buttonOf = ({ name, label }: PlanAction): ReactNode =>
-    name === "revert" ? (
+    name === "cancel" ? (
+      <CancelButton key={name} plan={plan} label={label} />
+    ) : name === "revert" ? (
       <RequestButton
         key={name}
         label={label}

@@ -38,7 +38,9 @@ export function statusSentence(plan: PlanSummary, clock: Clock): string | undefi
   const reason = plan.change?.reason;
   // The page has a button for each command that a reason ends with.
   if (reason !== undefined)
-    return reason.replace(/\. Run: tenure plan \w+ \S+$/u, "").replace(/(?<=^|\()stale(?=[:)]|$)/u, "out of date");
+    return reason
+      .replace(/\. (?:Run|To move it, run): tenure plan \w+ \S+$/u, "")
+      .replace(/(?<=^|\()stale(?=[:)]|$)/u, "out of date");
   return status === "needs-approval" && plan.waitsFor !== undefined ? `waits for ${plan.waitsFor}` : undefined;
 }
 
@@ -51,6 +53,11 @@ function startText({ startsManually, plannedWindow, waitsFor }: PlanSummary, { n
 /** The start that an earlier approver or the author has set. An approval's start is never before the author's. */
 export function statedStart({ window, requestedWindow }: PlanDetail): string | undefined {
   return window?.at ?? requestedWindow?.at;
+}
+
+/** The window of the change, whoever set it. */
+export function statedWindow({ window, requestedWindow }: PlanDetail): PlanDetail["window"] {
+  return window?.at === undefined ? requestedWindow : window;
 }
 
 /** Says what happens after the click. `typed` is the start that the approver has entered. */

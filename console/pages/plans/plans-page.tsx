@@ -42,6 +42,7 @@ function searchedTexts(plan: PlanSummary): readonly (string | undefined)[] {
     plan.requestedBy,
     plan.agent && `agent ${plan.agent}`,
     plan.change?.status.replace("-", " "),
+    plan.change?.status === "cancelled" ? plan.change.reason : undefined,
     ...plan.devices,
     ...plan.services,
   ];

@@ -24,8 +24,7 @@ export function ChangeItem({ plan }: { readonly plan: PlanSummary }): ReactNode 
               <ChangeDevices plan={plan} /> ·{" "}
             </>
           )}
-          <People actor={plan.author} of={{ requestedBy: plan.requestedBy, agent: plan.agent }} /> ·{" "}
-          <Time at={plan.opened} />
+          <People actor={plan.author} of={{ ...plan, approvers: [] }} /> · <Time at={plan.opened} />
         </div>
       </div>
       <div className="clamped">

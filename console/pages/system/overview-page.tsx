@@ -9,6 +9,7 @@ import { ChangeItem } from "./change-item.tsx";
 import { ComingCard } from "./coming-card.tsx";
 import { NeedsYouCard, REFRESH } from "./needs-you-card.tsx";
 import { NetworkCard } from "./network-card.tsx";
+import { RejectedCard } from "./rejected-card.tsx";
 
 export function OverviewPage(): ReactNode {
   const status = useRoute("GET /v1/status", {}, REFRESH);
@@ -22,6 +23,7 @@ export function OverviewPage(): ReactNode {
       <PageHeader title="Overview" about={known && `${counted(known.devices.length, "device")}.`} />
       <Notice tone="bad" title="Cannot load the status" lines={error ? errorLines(error) : []} />
       <NeedsYouCard status={status} />
+      <RejectedCard />
       <NetworkCard status={status} unfinished={unfinished} />
       <ComingCard status={known} unfinished={unfinished.isSuccess ? unfinished.data : []} />
       <Card title="Recent changes" tools={<Link to="/plans">All changes</Link>}>

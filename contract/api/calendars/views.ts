@@ -58,7 +58,7 @@ export const calendarPeriod = z
   .object({
     windows: z.array(calendarWindow).describe("By the present calendars and labels, also in the past."),
     freezes: z.array(calendarFreeze).describe("Those of the period, and all that have not ended."),
-    changes: z.array(calendarChange).describe("Unfinished changes that have a time in the period."),
+    changes: z.array(calendarChange).describe("Unfinished and applied changes that have a time in the period."),
     held: z.array(heldChange).describe("Whatever the period."),
   })
   .meta({ id: "CalendarPeriod" });

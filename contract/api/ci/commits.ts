@@ -21,7 +21,11 @@ export const commitLink = z
 
 /** The people behind a revision, besides its actor. */
 export const attribution = {
-  requestedBy: z.string().optional().describe("The author of the pull request, or else the authors of the commits."),
+  requestedBy: z
+    .string()
+    .optional()
+    .describe("The author of the pull request, or else those of the commits, or else that of the change's first plan."),
+  plannedAgainBy: z.string().optional().describe("The plan's author, if another person requested the change."),
   agent: z.string().optional().describe("The agent that proposed the change."),
   approvers: z.array(z.string()).optional().describe("Absent if there is no plan, or it was pruned."),
 };

@@ -24,8 +24,14 @@ const changePlan = z
   })
   .meta({ id: "ChangePlan" });
 
+export const revertShape = {
+  reverts: z.string().optional().describe("The change that this one reverts."),
+  revertedBy: z.string().optional().describe("The applied change that has reverted this one."),
+};
+
 export const changeDetail = changeSummary
   .extend({
+    ...revertShape,
     plans: z.array(changePlan).describe("Oldest first."),
     runs: z.array(planRun).describe("Of all its plans, oldest first."),
     workflowUrl: z.string().optional().describe("Once it is approved: its page in Temporal's UI."),

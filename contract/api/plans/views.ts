@@ -204,6 +204,7 @@ export const planDetail = planSummary
     exceptions: z.array(z.object({ calendar: z.string(), message: z.string() })).optional(),
     exceptionHint: text.describe("While a calendar is closed for it: how it can get an exception."),
     exceptionsBy: text.describe("While a calendar is closed for it: the people who may grant an exception, as text."),
+    exceptionsFrom: text.describe("If its window is far ahead: from when an exception would last into it."),
     leavesBehind: strings.optional().describe("Of an open plan: the origins whose files lack its change."),
     directories: strings.optional().describe("Of a put that lists something as not corrected: its origins."),
     lateDevices: strings.optional().describe("Of a partial plan: the devices that get its change by themselves."),
@@ -271,6 +272,7 @@ export const planReviewPage = z
     ...pageShape,
     digest: z.string(),
     terms: strings.describe("Policy, scope and other terms that the approval covers."),
+    approvalTerms: strings.describe("Those of `terms` that say who must approve."),
     rows: z.array(
       z.object({
         kind: z.enum(["heading", "context", "create", "update", "delete", "move", "note"]),

@@ -1,12 +1,13 @@
 import { z } from "zod";
 import { GAP_CODES, REPORT_OUTCOMES } from "../../../analysis/changes/change-report.ts";
 import { strings } from "../common.ts";
-import { changeSummary } from "../plans/change.ts";
+import { changeSummary, revertShape } from "../plans/change.ts";
 import type { Output } from "../schema.ts";
 
 const request = {
   title: z.string(),
   ticket: z.string().optional().describe("The comment of the request."),
+  plannedAgainBy: z.string().optional().describe("The plan's author, if another person requested the change."),
   agent: z.string().optional().describe("The agent that proposed the change."),
   approvers: strings,
 };
@@ -36,6 +37,7 @@ const reportRow = z
     author: z.string().optional().describe("The person who asked for it, or the last editor that the device names."),
     unverified: strings.optional().describe("The approvers whose names Tenure did not verify."),
     change: z.string().optional(),
+    ...revertShape,
     plan: z.string().optional(),
     commit: z.string().optional(),
     pullRequest: z.string().optional().describe("Its URL."),

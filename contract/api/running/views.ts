@@ -12,6 +12,7 @@ const versionAuthor = z
       plan: z.string(),
       user: z.string().describe("The author of the plan."),
       requestedBy: z.string().optional().describe("The person who asked for the change, if that is not `user`."),
+      plannedAgainBy: z.string().optional().describe("`user`, if that person planned the change of another again."),
       undo: z.literal(true).optional().describe("The plan's change was undone."),
     }),
     z.object({

@@ -13,7 +13,7 @@ import { planWindow, isDeferred } from "../../base/stored/stored-plan.ts";
 import { zoneRulesWarnings } from "../../base/zone-rules.ts";
 import type { ZoneContext } from "../../inventory/server-context.ts";
 import { closedAt, exceptionHint, exceptionsBy } from "./exception-hints.ts";
-import { exceptionOf, restrictedDevices, restrictionsOf } from "./restrictions.ts";
+import { EXCEPTION_MS, exceptionOf, restrictedDevices, restrictionsOf } from "./restrictions.ts";
 import {
   type Schedule,
   type Slot,
@@ -53,7 +53,7 @@ export async function heldFor({ store, timeZone }: ZoneContext, view: PlanView):
 export async function calendarFacts(
   { store, timeZone }: ZoneContext,
   view: PlanView,
-): Promise<Pick<PlanDetail, "schedule" | "exceptions" | "exceptionHint" | "exceptionsBy">> {
+): Promise<Pick<PlanDetail, "schedule" | "exceptions" | "exceptionHint" | "exceptionsBy" | "exceptionsFrom">> {
   const exceptions: NonNullable<PlanDetail["exceptions"]>[number][] = [];
   for (const { name } of await storedCalendars(store)) {
     const granted = await exceptionOf(store, view.plan.plan, name);
@@ -62,13 +62,29 @@ export async function calendarFacts(
   const now = Date.now();
   const batches = await presentSchedule(store, view, now);
   const hint = emergencyHint(view, closedCalendars(view, batches.flat(), now));
-  const grantors = exceptionsBy(closedAt(dueRestrictions(batches.flat(), now), now));
   return {
     ...shownSchedule(batches, now, timeZone),
     ...(exceptions.length > 0 && { exceptions }),
     ...(hint !== undefined && { exceptionHint: hint }),
-    ...(grantors !== undefined && { exceptionsBy: grantors }),
+    ...exceptionOffer(batches.flat(), now),
   };
+}
+
+/** An exception that is granted this long before a start still lasts for an hour after it. */
+const EXCEPTION_LEAD_MS = EXCEPTION_MS - 3_600_000;
+
+/** For the calendars that are closed now, or else for those that are closed for all of a later window. */
+function exceptionOffer(slots: readonly Slot[], now: number): Pick<PlanDetail, "exceptionsBy" | "exceptionsFrom"> {
+  const lost = slots.filter(
+    ({ span, within }) => span === undefined && now < within.from && within.from < within.until,
+  );
+  const closedNow = closedAt(dueRestrictions(slots, now), now);
+  const closedLater = lost.flatMap(({ devices, within }) => closedAt(restrictionsOf(devices), within.from));
+  const grantors = exceptionsBy(closedNow.length > 0 ? closedNow : closedLater);
+  if (grantors === undefined) return {};
+  const start = lost.reduce((first, { within }) => Math.min(first, within.from), Infinity);
+  const from = closedNow.length > 0 ? now : start - EXCEPTION_LEAD_MS;
+  return { exceptionsBy: grantors, ...(from > now && { exceptionsFrom: new Date(from).toISOString() }) };
 }
 
 /** For a plan that is not opened yet. `written` has the ids of its devices with operations. */

@@ -6,6 +6,7 @@ import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import { grouped } from "../../../model/grouped.ts";
 import { type ListOrders, type PlanListOrders, listOrders } from "../../../plan/review/list-orders.ts";
 import { type ReviewRow, findRows, parentsOf, reviewRows } from "../../../plan/review/review-rows.ts";
+import { approvalTerms } from "../../../plan/review/header-review.ts";
 import type { PlanReview } from "../../../plan/review/review.ts";
 import { pageOf } from "../../base/page.ts";
 import { findPlan } from "./find-plan.ts";
@@ -32,6 +33,7 @@ interface Form extends Pick<PlanReview, "terms" | "blocks" | "foldedWarnings"> {
 interface PreparedReview extends PlanReview {
   readonly forms: Readonly<Record<ReviewQuery["form"], Form>>;
   readonly orders: PlanListOrders;
+  readonly approvalTerms: readonly string[];
 }
 
 const MAX_WARNINGS = 20;
@@ -66,6 +68,7 @@ export async function headerReviewPage(
   const page = { ...pageOf(rows, query), digest, above: parentsOf(rows, query.offset) };
   return {
     terms: form.terms,
+    approvalTerms: review.approvalTerms,
     warnings: warnings.slice(-MAX_WARNINGS),
     moreWarnings: Math.max(0, warnings.length - MAX_WARNINGS),
     isCounted: query.form === "brief" ? review.blocks.some(({ brief }) => brief !== undefined) : undefined,
@@ -136,7 +139,7 @@ async function prepare(context: ServerContext, digest: string, reverts: string |
   const origins = isManual && review.breaks.length > 0 ? await putOrigins(context.store) : [];
   const overridden = pulledOverrides({ header, sections: serviceLines }, origins);
   const brief = withOverrideTerm(formOf(briefReview(review)), review.breaks, overridden);
-  return { ...review, orders, forms: { full, brief } };
+  return { ...review, orders, approvalTerms: approvalTerms(header), forms: { full, brief } };
 }
 
 /** The first warning names the broken services. */

@@ -7,6 +7,7 @@ import type { GraphStore } from "../../../graph/store.ts";
 import { plannedStart } from "../calendars/planned-start.ts";
 import { heldFor } from "../calendars/schedule-views.ts";
 import { notChecked } from "./known-blockers.ts";
+import { planPeople } from "../../base/stored/plan-credit.ts";
 import { planSubject } from "../../base/stored/plan-subject.ts";
 import { sourceOf } from "../../../contract/decision-source.ts";
 import { REASON_CODES, type Reason, deviceOf, deviceReason, reasonsLine } from "../../../plan/review/reason.ts";
@@ -24,6 +25,7 @@ export async function planSummary(context: GoalContext, view: PlanView): Promise
   return {
     plan: plan.plan,
     ...subject,
+    ...(await planPeople(context, plan)),
     devices: devices.slice(0, 20),
     deviceCount: devices.length,
     digest: plan.digest,

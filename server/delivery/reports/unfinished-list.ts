@@ -35,12 +35,12 @@ export async function listUnfinished(
 async function listedChange(context: RequestContext, observed: ObservedChange): Promise<UnfinishedChange> {
   const summary = changeSummary(observed);
   const view = await findPlan(context.store, summary.plan);
-  const { title, comment, author, agent, approvers } = await planCredit(context, view.plan);
+  const { title, comment, author, plannedAgainBy, agent, approvers } = await planCredit(context, view.plan);
   const { devices } = await planSubject(context, view.plan);
   const isStale = (observed.situation.staleness?.get(summary.plan) ?? []).length > 0;
   const detail = isStale ? summary.reason : await detailOf(context, view, summary);
   const opened = new Date(observed.change.plans[0].opened).toISOString();
-  return { ...summary, title, ticket: comment, author, agent, approvers, devices, opened, detail };
+  return { ...summary, title, ticket: comment, author, plannedAgainBy, agent, approvers, devices, opened, detail };
 }
 
 async function detailOf(

@@ -13,6 +13,7 @@ import type { CacheContext } from "../../base/caches.ts";
 import { inGroups } from "../../base/in-groups.ts";
 import { planCredit } from "../../base/stored/plan-credit.ts";
 import { changesDevice } from "../../base/stored/plan-scope.ts";
+import { revertLinks } from "../../base/stored/reverts.ts";
 import { planContents, revisionBody, unlessPruned } from "../../base/stored/stored-plan.ts";
 import {
   type DeviceWrite,
@@ -91,6 +92,7 @@ async function rowOf(context: CacheContext, group: WriteGroup, names: WriteSearc
     outcome: accepts ? "accepted" : outcome,
     detail: detailOf(named),
     ...credit,
+    ...revertLinks(await context.store.planIndex(), credit.change),
     ...(unverified.length > 0 && { unverified }),
     ticket: comment,
     plan,

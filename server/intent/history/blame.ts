@@ -38,7 +38,7 @@ export async function childNodes(
 async function attributed(context: RequestContext, lines: readonly BlameLine[]): Promise<readonly BlameLine[]> {
   const known = new Map<
     number | undefined,
-    Pick<BlameLine, "commit" | "actor" | "requestedBy" | "agent" | "approvers">
+    Pick<BlameLine, "commit" | "actor" | "requestedBy" | "plannedAgainBy" | "agent" | "approvers">
   >();
   for (const since of new Set(lines.flatMap((line) => line.since ?? []))) {
     const view = await context.store.revision(since);

@@ -11,9 +11,10 @@ export async function versionCredit(
   if (author.kind !== "plan") return { author };
   const view = await context.store.plan(author.plan);
   if (view === undefined) return { author };
-  const { author: person, title, comment, approvers } = await planCredit(context, view.plan);
+  const { author: person, plannedAgainBy, title, comment, approvers } = await planCredit(context, view.plan);
   return {
-    author: person === author.user ? author : { ...author, requestedBy: person },
+    author:
+      person === author.user ? author : { ...author, requestedBy: person, ...(plannedAgainBy && { plannedAgainBy }) },
     request: { title, comment, approvers },
   };
 }

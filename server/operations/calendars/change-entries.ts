@@ -1,4 +1,4 @@
-/** The unfinished changes on the console's calendar. Their times come from the schedule that a plan's page shows. */
+/** The changes on the console's calendar. Their times come from the schedule that a plan's page shows. */
 import type { CalendarPeriod, ChangeEntry, HeldChange } from "../../../contract/api/calendars/views.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import { compareText } from "../../../model/compare-text.ts";
@@ -18,6 +18,7 @@ import { changeReader, changeSummary } from "../../delivery/plans/lifecycle/chan
 import type { ObservedChange } from "../../delivery/plans/lifecycle/situation.ts";
 import { unfinishedChanges } from "../../delivery/plans/lifecycle/unfinished-changes.ts";
 import type { RequestContext } from "../../inventory/request-context.ts";
+import { appliedChanges } from "./applied-changes.ts";
 import { isoText, namedDevices, overlaps } from "./entry-parts.ts";
 
 interface TimedChange {
@@ -45,7 +46,8 @@ export async function changeEntries(
   const now = Date.now();
   const isWanted = ({ names }: Pick<Placement, "names">): boolean =>
     wanted === undefined || names.some((name) => wanted.has(name));
-  const observed = await unfinishedChanges(context, changeReader(context));
+  const reader = changeReader(context);
+  const observed = await unfinishedChanges(context, reader);
   const read = await inGroups(observed, (each) => unlessPruned(timedChange(context, each, now)));
   const timed = read.filter((each) => each !== undefined).filter(isWanted);
   const changes = timed.flatMap((change) =>
@@ -53,6 +55,13 @@ export async function changeEntries(
       .filter((each) => overlaps(each.span, period) && isWanted(each))
       .map((each) => entryOf(change, each)),
   );
+  for (const { view, span } of await appliedChanges(context, period, reader)) {
+    const { title } = await planCredit(context, view.plan);
+    const { devices: names } = await planSubject(context, view.plan);
+    const facts = { plan: view.plan.plan, title, status: "applied" } as const;
+    const isListed = timed.some((each) => each.facts.plan === facts.plan);
+    if (!isListed && isWanted({ names })) changes.push(entryOf({ facts }, { span, names, isClosed: false }));
+  }
   return {
     changes: changes.sort((a, b) => compareText(a.from, b.from)),
     held: timed.flatMap((change) => heldChange(change, now) ?? []),
@@ -85,7 +94,7 @@ function placements({ window, slots, names }: TimedChange, now: number): readonl
   return same.map((group) => ({ ...group[0], names: group.flatMap((each) => each.names) }));
 }
 
-function entryOf({ facts }: TimedChange, { span, names, isClosed }: Placement): ChangeEntry {
+function entryOf({ facts }: Pick<TimedChange, "facts">, { span, names, isClosed }: Placement): ChangeEntry {
   const from = new Date(span.from).toISOString();
   return { ...facts, ...namedDevices(names), from, until: isoText(endOf(span)), isClosed };
 }

@@ -144,6 +144,48 @@ describePeer("changes in the console", missingChromium, () => {
     await expectColumn("State", ["unchecked"]);
   });
 
+  test("an author sees a rejection with its lines, and a cancel asks first and keeps its reason", async () => {
+    await site.imported(["denied1", "dropped1"]);
+    const denied = await mtuPlan("denied", ["denied1"], { title: "Unwanted MTU" });
+    await approver.post(`/plans/${denied.plan}/reject`, { comment: "Not this week.\nAsk again in May." });
+    const dropped = await mtuPlan("dropped", ["dropped1"], { at: "+48h" });
+    await approver.post(`/plans/${dropped.plan}/approve`, { digest: dropped.digest });
+    const author = await openPage(browser, (await site.api.post("/session/codes")).url, problems);
+    const rejected = author.getByRole("region", { name: "Your rejected changes" });
+    await expectText(rejected, /Unwanted MTU[^]*rejected by approver1: Not this week\.\nAsk again in May\./u);
+    expect.soft(await pageProblems(author, "overview-rejected")).toEqual([]);
+    await author.close();
+    await page.goto("plans?q=rejected");
+    await expectColumn("Change", [expect.stringContaining("Unwanted MTU")]);
+
+    await page.goto(`plans/${dropped.plan}`);
+    await button("Cancel the change…").click();
+    await page.getByLabel("Reason", { exact: true }).fill("The customer has left");
+    await expectLayout("cancel-question");
+    expect((await site.plan(dropped.plan)).change.status).toBe("scheduled");
+    await button("Cancel the change").click();
+    await expectText(card("Activity"), /Cancelled by approver1[^]*The customer has left/u);
+  });
+
+  test("an unchanged form makes no change, and an applied change names its approver and its revert", async () => {
+    await site.imported(["undone1"]);
+    const first = await mtuPlan("undone", ["undone1"]);
+    await apply(first);
+    const count = await site.api.get("/plan-count");
+    await page.goto("services/undone/edit");
+    await button("Submit for approval").click();
+    await expectText(page.getByRole("alert"), "Nothing to change");
+    expect(await site.api.get("/plan-count")).toEqual(count);
+
+    const revert = await commandLine(site).plan(`plan revert ${first.plan}`);
+    await apply(revert);
+    await page.goto(`plans/${first.plan}`);
+    await expectText(card("Review"), "Approved by approver1.");
+    expect(await page.getByRole("main").innerText()).not.toMatch(/Needs 1 approval|Plan a revert/u);
+    await link(revert.plan, header()).click();
+    await expectText(header(), new RegExp(`It reverts\\s+${first.plan}`, "u"));
+  });
+
   // Last: the first user ends the unverified names that the other tests use.
   test("a change that needs attention needs the operators of its devices, and no other user", async () => {
     await signInAs("responsible", { roles: ["viewer"], scopedRoles: [{ role: "operator", selector: "down*" }] });

@@ -158,6 +158,7 @@ describePeer("console", missingChromium, () => {
     const author = await signIn(site.api);
     await author.goto(`plans/${plan}`);
     await author.getByText("Move the window").click();
+    expect(await author.getByLabel(`Start (${ZONE})`).inputValue()).toBe(`${inDays(3)} 22:00`);
     await author.getByLabel(`Start (${ZONE})`).fill(`${inDays(4)} 23:00`);
     expect.soft(await pageProblems(author, "move-window")).toEqual([]);
     await button("Request this window", author).click();
@@ -248,6 +249,7 @@ describePeer("console", missingChromium, () => {
     await button("Submit for approval").click();
     await expectText(page.locator(".page-header"), "INC-7");
     await expectLiteral(card("Changes").locator(".delete"));
+    await button("Cancel the change…").click();
     await button("Cancel the change").click();
     await expectStatus("cancelled");
 

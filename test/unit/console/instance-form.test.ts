@@ -9,6 +9,7 @@ import {
   consentsOf,
   documentOf,
   draftOf,
+  isSameDocument,
   problemsOf,
   withConsent,
 } from "../../../console/pages/services/form/instance-draft.ts";
@@ -180,3 +181,15 @@ test.each([
   ["vlans", "VLANs"],
   ["peerAs", "Peer AS"],
 ])("the field %s is labelled %s", (name, title) => expect(fieldTitle(name)).toBe(title));
+
+test("a form is unchanged if only the order of its fields differs", () => {
+  const text =
+    "kind: service\nname: a\ndefinition: d\ntargets: [r1]\nparameters: { mtu: 9000, id: 18446744073709551615 }\n";
+  const formOf = (written: string) =>
+    draftOf({ definition: { name: "d" }, instance: { text: written }, secretParameters: [] });
+  const initial = formOf(text);
+  const { mtu, id } = initial.parameters;
+  expect(isSameDocument({ ...initial, parameters: { id, mtu } }, initial)).toBe(true);
+  expect(isSameDocument(formOf(text.replace("615", "614")), initial)).toBe(false);
+  expect(isSameDocument({ ...initial, targets: "r1\nr2" }, initial)).toBe(false);
+});

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { approveLabel, statusSentence } from "../../../console/pages/plans/plan-labels.ts";
+import { windowEdit, windowFields } from "../../../console/pages/plans/window-edit.ts";
 
 /** A Tuesday. */
 const CLOCK = { now: Date.parse("2030-01-08T10:00:00Z"), zone: "Europe/Berlin" };
@@ -35,7 +36,23 @@ test.each([
   [{ state: "waiting", waitsFor: "1 approval", change: { status: "needs-approval" } }, "waits for 1 approval"],
   [{ state: "partial", change: { status: "needs-approval", reason: "for r2. Run: tenure plan show p-3" } }, "for r2"],
   [{ state: "stale", change: { status: "needs-attention", reason: "stale: r1 changed" } }, "out of date: r1 changed"],
+  [{ change: { status: "needs-attention", reason: "it ended. To move it, run: tenure plan refresh p-1" } }, "it ended"],
   [{ state: "applied", change: { status: "applied" } }, undefined],
 ])("the status of %j continues: %s", (plan, sentence) => {
   expect(statusSentence(plan, CLOCK)).toBe(sentence);
+});
+
+const WINDOW = { at: SATURDAY, until: "2030-01-13T01:00:00Z" };
+const SHOWN = { at: "2030-01-12 22:00", until: "2030-01-13 02:00" };
+
+test("the form that moves a window shows it in the team's zone, and sends only the edited field", () => {
+  expect(windowFields(WINDOW, CLOCK.zone)).toEqual(SHOWN);
+  expect(windowEdit(WINDOW, SHOWN, CLOCK)).toEqual({});
+  expect(windowEdit(WINDOW, { ...SHOWN, at: "sun 22:00" }, CLOCK)).toEqual({ at: "sun 22:00" });
+  expect(windowEdit(WINDOW, { ...SHOWN, until: "04:00" }, CLOCK)).toEqual({ until: "04:00" });
+});
+
+test("a new end for a window that has ended keeps the start that the form shows", () => {
+  const typed = { ...SHOWN, until: "+1h" };
+  expect(windowEdit(WINDOW, typed, { ...CLOCK, now: Date.parse(MONDAY) })).toEqual(typed);
 });

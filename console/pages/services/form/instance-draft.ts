@@ -1,4 +1,5 @@
 /** An instance document as the form holds it, and back. Fields that the form does not show pass through unchanged. */
+import { deepEquals } from "@rjsf/utils";
 import type { PositionedValue } from "../../../../codec/yaml/positioned-value.ts";
 import { readYamlDocument } from "../../../../codec/yaml/read-yaml.ts";
 import type { ServiceForm } from "../../../../contract/api/services/views.ts";
@@ -85,6 +86,11 @@ export function documentOf(draft: Draft): string {
   return entriesOf(writtenValue(document))
     .map(([key, value]) => fieldText(key, value))
     .join("");
+}
+
+/** The order of fields does not count: one that was cleared and filled in again is last. */
+export function isSameDocument(first: Draft, second: Draft): boolean {
+  return deepEquals(formValue(parse(documentOf(first))), formValue(parse(documentOf(second))));
 }
 
 export function targetsOf(text: string): readonly string[] {

@@ -13,13 +13,22 @@ import { RefusalOptions } from "../../propose/permission-fields.tsx";
 import { ConsentFields } from "./consent-fields.tsx";
 import { Field, Problems, fieldId, pathLabel, useControl } from "./field.tsx";
 import { yamlText } from "./form-values.ts";
-import { type Draft, type Problem, draftOf, isResourceDraft, serviceName, targetsOf } from "./instance-draft.ts";
+import {
+  type Draft,
+  type Problem,
+  draftOf,
+  isResourceDraft,
+  isSameDocument,
+  serviceName,
+  targetsOf,
+} from "./instance-draft.ts";
 import { kindSchema } from "./kind-schema.ts";
 import { ParameterForm } from "./parameter-form.tsx";
 import { type Submitted, submitDraft } from "./submit-draft.ts";
 import { parameterValidator } from "./validator.ts";
 
 const NO_PROBLEMS: readonly Problem[] = [];
+const NOTHING_TO_CHANGE: Problem = { path: [], message: "Nothing to change: the service already has these values." };
 
 interface FormProps {
   readonly form: ServiceForm;
@@ -42,6 +51,7 @@ export function InstanceForm({ form, devices }: FormProps): ReactNode {
   const navigate = useNavigate();
   const put = useMutation({
     mutationFn: async (): Promise<Submitted> => {
+      if (!isNew && isSameDocument(draft, initial)) return { kind: "refused", problems: [NOTHING_TO_CHANGE] };
       const problems = draftProblems(draft, validator);
       if (problems.length > 0) return { kind: "refused", problems };
       return submitDraft(draft, form, { mode: "plan", ...requestBody(details), ...permissions });

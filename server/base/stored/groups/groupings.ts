@@ -2,6 +2,7 @@
 import type { PutCommit } from "../../../../contract/commit.ts";
 import { PlanState } from "../../../../contract/plan-state.ts";
 import { ancestorsOf } from "../origins.ts";
+import { planPeople } from "../plan-credit.ts";
 import { storedSubject } from "../plan-subject.ts";
 import { planCommit } from "../stored-plan.ts";
 import type { Grouping } from "./grouped-plans.ts";
@@ -21,12 +22,12 @@ export const BY_SERVICE: Grouping = {
   keysOf: async ({ plan }, context) => (await storedSubject(context, plan)).services,
 };
 
-/** Also by the person who requested the commit. */
+/** Also by the person who requested its commit or its change. */
 export const BY_AUTHOR: Grouping = {
   savedAs: "by-author",
   async keysOf({ plan }, context) {
     const { requestedBy = plan.author } = await storedSubject(context, plan);
-    return [plan.author, requestedBy];
+    return [plan.author, (await planPeople(context, plan)).requestedBy ?? requestedBy];
   },
 };
 

@@ -4,6 +4,7 @@ import type { PlanView } from "../../../../graph/plans/plan-view.ts";
 import { getOrCreate } from "../../../../model/grouped.ts";
 import { currentPlan, isApproved, roleOf, type ChangePlan } from "../../../../plan/lifecycle/change.ts";
 import { statusOf } from "../../../../plan/lifecycle/status.ts";
+import { revertLinks } from "../../../base/stored/reverts.ts";
 import type { RequestContext } from "../../../inventory/request-context.ts";
 import { summaryUrl } from "../temporal-links.ts";
 import { firstPlanOf } from "./read-change.ts";
@@ -34,7 +35,8 @@ export async function changeDetail(context: RequestContext, observed: ObservedCh
   const { change } = observed;
   const runs = await runsOf(context, change.plans);
   const workflowUrl = isApproved(change) ? await summaryUrl(context, workflowId.deliverChange(change.id)) : undefined;
-  return { ...changeSummary(observed), plans: await plansOf(context, change.plans), runs, workflowUrl };
+  const links = revertLinks(await context.store.planIndex(), change.id);
+  return { ...changeSummary(observed), ...links, plans: await plansOf(context, change.plans), runs, workflowUrl };
 }
 
 export async function plansOf({ store }: RequestContext, plans: readonly ChangePlan[]): Promise<ChangeDetail["plans"]> {

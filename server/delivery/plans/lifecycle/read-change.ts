@@ -8,6 +8,7 @@ import { type ApprovalView, type Moment, type PlanView } from "../../../../graph
 import type { GraphStore } from "../../../../graph/store.ts";
 import type { Change, ChangePlan, PlanChain, PlanFacts, Remainder } from "../../../../plan/lifecycle/change.ts";
 import { supersededText } from "../../commits/superseded.ts";
+import { appliedRevert } from "../../../base/stored/reverts.ts";
 import { unlessPruned } from "../../../base/stored/stored-plan.ts";
 import { readRemainder } from "./read-remainder.ts";
 import { replacingPlan } from "./replacement.ts";
@@ -97,13 +98,4 @@ async function readFacts(store: GraphStore, view: PlanView): Promise<PlanFacts> 
     superseded: supersededText(store, view),
     reverted: revert && `reverted by plan ${revert.plan.plan}`,
   };
-}
-
-function appliedRevert(index: PlanLookup, plan: string): PlanView | undefined {
-  const reverts = index.followers(plan).filter((each) => each.plan.followsAs === "revert");
-  return reverts.flatMap((each) => viewsOfChange(index, each)).find(isAppliedWhole);
-}
-
-function isAppliedWhole({ plan, state }: PlanView): boolean {
-  return state === PlanState.applied && plan.lateDevice === undefined;
 }

@@ -223,7 +223,7 @@ export function changeTests(world) {
     expect(await author.content()).not.toContain("correct-horse");
     await expectLayout(author, "form-edit");
     await button(author, "Submit for approval").click();
-    await expectText(card(author, "Review"), "No changes");
+    await expectText(author.getByRole("alert"), "Nothing to change");
     const { digest } = (await site.api.get("/service-form", { service: "border-management" })).instance;
     const files = [{ name: "form", text: before.replace("contact: noc", "contact: night") }];
     const other = { files, expect: [{ service: "border-management", digest }], mode: "plan" };
