@@ -59,8 +59,7 @@ export async function readPlanNews(context: RequestContext, entry: AuditEntry): 
 }
 
 async function planOf(store: GraphStore, { subject = "" }: AuditEntry): Promise<PlanView | undefined> {
-  const view = await store.plan(subject);
-  if (view !== undefined) return view;
+  // The audit log has a plan's new state a moment before the graph.
   await store.settled();
   return store.plan(subject);
 }
