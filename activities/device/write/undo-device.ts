@@ -15,9 +15,10 @@ export function undoDevice(attempt: DeviceAttempt): Promise<void> {
   return withWriteSession(attempt, async (session) => {
     const refusal = attempt.job.timerLeftMs > 0 ? await cancelIfPossible(session) : undefined;
     await tryLocks(session, async (lockRefusal) => {
-      const running = await readAfterWrite(session).catch((error: unknown) =>
-        error instanceof StoppedDaemonsError ? undoOtherDaemons(session, error) : Promise.reject(error),
-      );
+      const running = await readAfterWrite(session).catch((error: unknown) => {
+        if (error instanceof StoppedDaemonsError) return undoOtherDaemons(session, error);
+        throw error;
+      });
       const verdict = await verdictOn(attempt, running);
       if (verdict.kind === "pending")
         throw new StepError("busy", `the commit is still pending${refusal === undefined ? "" : `: ${refusal}`}`);
