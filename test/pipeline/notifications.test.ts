@@ -7,6 +7,7 @@ import { parse } from "yaml";
 import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
 import { commandLine } from "../support/cli/lab.ts";
 import { eventually } from "../support/eventually.ts";
+import { underExactPolicy } from "../support/exact-approvals.ts";
 import { startReceiver } from "../support/identity/webhook-receiver.ts";
 import { LOGIN, interfaceXml, mtuPath, mtuService, startSite } from "../support/pipeline-site.ts";
 import { CONFIRM, UNDRAIN, drain, mtu, procedureLab } from "../support/procedure-lab.ts";
@@ -165,7 +166,7 @@ test("of a procedure's steps, only one that its approvals do not cover asks", as
 
 test("an approved change that becomes stale is announced once", async () => {
   const { plan } = await jumbo(["f"]);
-  await approve(plan, { hold: "hold" });
+  await underExactPolicy(site, () => approve(plan, { hold: "hold" }));
   await cli.apply("set f /system/contact noc");
   expect((await event(plan, "plan.spoiled")).text).toMatch(/needs attention: Jumbo frames, f, CHG-1\. Cause: /u);
   // This request comes from a later look at all changes.

@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { FREEZE, startCalendarSite, weekly } from "../support/calendar-site.ts";
 import { eventually } from "../support/eventually.ts";
+import { underExactPolicy } from "../support/exact-approvals.ts";
 import { writesTo } from "../support/pipeline-site.ts";
 import {
   CONFIRM,
@@ -30,7 +31,7 @@ async function startOnSaturday(name, [tuesday, saturday], fields) {
   const [device] = await site.imported([name]);
   await site.putCalendar(name, weekly("sat"));
   const plan = await lab.create(fields);
-  expect(await site.approve(plan)).toMatchObject({ state: "held" });
+  expect(await approve(plan, { until: "2030-02-28T00:00Z" })).toMatchObject({ state: "held" });
   expect(writesTo(device)).toEqual([]);
   await site.moveTo(`${saturday}T22:00Z`);
   return [device, await lab.paused(plan)];
@@ -92,7 +93,8 @@ test("a paused device stops it before the first step", async () => {
   const [first] = await site.imported(["first", "paused"]);
   const plan = await lab.create({ steps: [drain("first"), mtu("paused"), UNDRAIN] });
   await lab.ok("device pause paused");
-  expect(await site.apply(plan)).toMatchObject({ state: "aborted", reasons: [{ code: "paused" }] });
+  const ended = await underExactPolicy(site, () => site.apply(plan));
+  expect(ended).toMatchObject({ state: "aborted", reasons: [{ code: "paused" }] });
   expect(writesTo(first)).toEqual([]);
 });
 

@@ -15,7 +15,7 @@ import { awaitedDevices } from "../../../../plan/lifecycle/next-actions.ts";
 import type { Reason } from "../../../../plan/review/reason.ts";
 import { haltReason } from "../../procedures/alerts/halts.ts";
 import { readRun } from "../../procedures/run/procedure-run.ts";
-import { reservedReasons } from "../../procedures/run/reservations.ts";
+import { isReserved, reservedReasons } from "../../procedures/run/reservations.ts";
 import type { RequestContext } from "../../../inventory/request-context.ts";
 import { pausedDeviceReasons } from "../../transactions/paused-writes.ts";
 import { findPlan } from "../find-plan.ts";
@@ -57,8 +57,12 @@ function dependsOnStaleness(plan: ChangePlan): boolean {
   return isUndecided(plan) && plan.approvals.length > 0 && (plan.lateDevice === undefined || !mayBeCarried(plan));
 }
 
-async function stalenessOf(context: RequestContext, { id, changed }: ChangePlan): Promise<readonly Reason[]> {
-  const reasons = await knownStaleness(context, await findPlan(context.store, id)).catch(notChecked);
+async function stalenessOf(context: RequestContext, plan: ChangePlan): Promise<readonly Reason[]> {
+  const { id, changed } = plan;
+  const view = await findPlan(context.store, id);
+  const reasons = await knownStaleness(context, view).catch(notChecked);
+  // A plan that was made during another procedure's drain would differ, and lose its approvals.
+  if (reasons.length > 0 && mayBeCarried(plan) && (await isReserved(context, view))) return [];
   // A plan that has started meanwhile differs from the state by its own change.
   if ((await findPlan(context.store, id)).changed !== changed) return [];
   return reasons.filter(({ code }) => code !== "not-checked");

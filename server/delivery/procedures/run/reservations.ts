@@ -22,6 +22,13 @@ export async function reservedReasons(
   return [...(await runningReasons(context, plan, devices)), ...(await unrevertedReasons(context, plan))];
 }
 
+/** Whether another procedure is running on a device of this plan. */
+export async function isReserved(context: CacheContext, { plan }: PlanView): Promise<boolean> {
+  if ((await runningProcedures(context.store)).length === 0) return false;
+  const { devices } = await planFootprint(context, plan);
+  return (await runningReasons(context, plan.plan, [...devices])).length > 0;
+}
+
 async function runningReasons(
   context: CacheContext,
   plan: string | undefined,
