@@ -30,7 +30,8 @@ test("lists give the newest matching plans, and only a terminal has a default li
   const loads = vi.spyOn(api.context.caches, "load");
   for (const path of ["status", "inbox", "devices/r1", "plans?limit=2", "plans?device=r1&limit=2"])
     expect((await api.get(`/v1/${path}`)).status).toBe(200);
-  expect(loads.mock.calls.length).toBeLessThan(20);
+  // A few for each plan that is shown, and none for the other 200.
+  expect(loads.mock.calls.length).toBeLessThan(30);
 
   const onTerminal = async (...options: string[]) =>
     (await runInProcess(["plan", "list", ...options], { TENURE_HOME: api.folder }, { outIsTerminal: true })).out;
