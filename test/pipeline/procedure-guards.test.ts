@@ -86,7 +86,10 @@ test("a held procedure holds its lasting change but not its drain, and a plan th
   const rival = await lab.plan(`set held ${ETH0}/mtu 1400`);
   expect(rival.remarks.join()).toContain(`plan ${plan.plan} is scheduled`);
   await site.apply(rival);
-  await eventually("the report", async () => (await site.status()).spoiled?.find((each) => each.plan === plan.plan));
+  await eventually("the report", async () => {
+    const { change } = await site.plan(plan.plan);
+    return (await site.status()).spoiled?.find((each) => each.plan === change.plan);
+  });
 });
 
 test("a paused device stops it before the first step", async () => {

@@ -38,11 +38,9 @@ test("while a stopped procedure has left a device drained, no other drains its p
   const stopped = await lab.cancel(await lab.untilPause(fields));
   expect(await lab.refusal(fields)).toContain("step 1 (drain) on a1 changes nothing");
   const other = await lab.create({ steps: [drain("a2"), mtu("a1"), UNDRAIN] });
-  expect(await site.refusal(site.approve(other))).toMatchObject({
-    code: "reserved",
-    message: expect.stringContaining(stopped.plan),
-  });
+  expect(await site.approve(other)).toMatchObject({ state: "held", waitsFor: expect.stringContaining(stopped.plan) });
   expect([portOf(first), portOf(second)]).toEqual(["drained -", "- -"]);
+  await site.api.post(`/plans/${other.plan}/cancel`, {});
 });
 
 test("a procedure whose change was undone goes only back", async () => {
