@@ -237,6 +237,7 @@ test("a refresh takes over only the drain of its own procedure", async () => {
   const steps = [drain(), CONFIRM, UNDRAIN];
   const plan = await lab.cancel(await lab.untilPause({ each: ["i1", "i2"], checkEach: false, steps }));
   const rest = await lab.plan(`plan refresh ${plan.plan}`);
-  await lab.cancel(await lab.untilPause({ steps: [drain("i2"), CONFIRM, UNDRAIN] }));
-  expect(await site.refusal(site.approve(rest))).toMatchObject({ code: "reserved" });
+  const other = await lab.cancel(await lab.untilPause({ steps: [drain("i2"), CONFIRM, UNDRAIN] }));
+  expect(await site.approve(rest)).toMatchObject({ state: "held", waitsFor: expect.stringContaining(other.plan) });
+  await site.api.post(`/plans/${rest.plan}/cancel`, {});
 });
