@@ -30,6 +30,8 @@ const NEVER = [
   // Need the state tables of a device; see test/pipeline/state.test.ts.
   "onLoss report",
   "onLoss undo",
+  // Needs a CLI device that can ping; see test/pipeline/exec.test.ts.
+  "checks ping",
   // Need a device with filters; see test/pipeline/filters-plans.test.ts.
   "verdict same",
   "verdict changed",

@@ -82,6 +82,10 @@ const ENTRIES: { readonly [Kind in JournalKind]: readonly Extract<JournalEntry, 
       observation: digest,
     },
   ],
+  change: [
+    { event: "fact", plan: "p", about: "d1", type: "Unsaved", holds: true, message: "m", code: "c", document: digest },
+    { event: "ended", plan: "p", status: "cancelled", reason: undefined },
+  ],
   snapshot: [{ record: 1, digest, revision: 0, revisionTime: undefined, manifest: digest }],
   // Needs the snapshot before it, which the test below writes.
   prune: [],

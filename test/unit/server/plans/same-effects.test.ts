@@ -74,7 +74,7 @@ test("the approval of an unread device covers other words for its effects, and n
   const { context, header, section, planWith, differences, effectWith } = await variants();
   const { documents } = context.store;
   const body = await revisionBody(context.store, header.revisionBody);
-  const unreadChanges = await unreadEffects(context, [{ device: DEVICE }], body);
+  const { changes: unreadChanges } = await unreadEffects(context, [{ device: DEVICE }], body);
   const approved = {
     header: await documents.put(headerDocument({ ...header, sections: {}, unread: [section.name] })),
     contents: await documents.put(JSON.stringify({ options: { stateCheck: "off" }, unreadChanges })),
