@@ -233,7 +233,7 @@ test("a device without the Interface kind has no table", async () => {
 test("an instance of a template from a form is pulled, and is refused for an adopted port", async () => {
   const network = await PortNetwork.adopted(site, "form", "ios");
   const [first] = network.devices;
-  const resources = [{ kind: "Interface", spec: { name: "${params.port}", description: "desks form" } }];
+  const resources = [{ kind: "Interface", spec: { name: "${params.port}", description: "from a form" } }];
   const parameters = { type: "object", properties: { port: { type: "string" } } };
   await network.write("label.yaml", { kind: "definition", name: "label", version: "1", parameters, resources });
   await network.putFiles();

@@ -8,9 +8,15 @@ import { orRefuse, refusal } from "../../inventory/compile-context.ts";
 import type { PutDocuments } from "./put-documents.ts";
 
 export async function unfiledPut(documents: PutDocuments, present: PresentState): Promise<ProposedPut> {
-  const proposed = orRefuse(await guardedPut(withUnfiledServices(documents), present));
-  refuseRivals(proposed, documents);
-  return proposed;
+  const unfiled = withUnfiledServices(documents);
+  const result = await guardedPut(unfiled, present);
+  // A rival may be refused for taking a value of the other service. Its own error says better what to do.
+  const judged =
+    result.kind === "ok"
+      ? result
+      : await guardedPut({ ...unfiled, submission: { ...unfiled.submission, repair: true } }, present);
+  if (judged.kind === "ok") refuseRivals(judged.value, documents);
+  return orRefuse(result);
 }
 
 /** Marks each new service for the next pull. */
