@@ -98,6 +98,7 @@ async function fill(store: GraphStore): Promise<void> {
     key: "o1",
   });
   await store.decide({ transaction: "t1", value: "confirm" });
+  await store.recordChange({ event: "fact", plan: "p1", type: "Spoiled", holds: true, message: "out of date" });
   await store.recordCondition({
     subject: { kind: "device", id: "d1" },
     type: "Reachable",
