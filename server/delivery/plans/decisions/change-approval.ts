@@ -39,11 +39,12 @@ export async function mayLast(context: ServerContext, plan: PlanRecord): Promise
 /**
  * The end of an approval that states none: four hours after its start, or else the end of the next window of
  * the calendars, or else seven days after it can start. Where devices have different windows, the last one counts.
+ * A review lasts at least seven days, because its pull request is merged and cannot be reviewed again.
  */
 export async function defaultExpiry(
   store: GraphStore,
   plan: PlanRecord,
-  { at, hold }: WindowRequest,
+  { at, hold, isReview }: WindowRequest & { readonly isReview: boolean },
   earlier: ApprovalWindow,
 ): Promise<number> {
   const now = Date.now();
@@ -55,7 +56,7 @@ export async function defaultExpiry(
   const scheduled = (await planSchedule(store, plan, within)).flat().flatMap(({ span }) => span ?? []);
   const spans = [...scheduled, ...(await spansOfUnread(store, plan, within))];
   const ends = spans.map(({ from, until }) => Math.min(until, from + LIFETIME_MS));
-  return ends.length === 0 ? now + LIFETIME_MS : Math.max(...ends);
+  return ends.length === 0 || isReview ? Math.max(now + LIFETIME_MS, ...ends) : Math.max(...ends);
 }
 
 /** The devices that were down at planning get the change in windows of their own. */

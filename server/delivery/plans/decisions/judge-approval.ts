@@ -88,7 +88,8 @@ async function termsOf(
   if ("kind" in window) return window;
   const lasts = request.isExact !== true && (await whyNotLasting(context, view.plan)) === undefined;
   const timed = timedApproval(window, times);
-  const until = window.until ?? (await defaultExpiry(context.store, view.plan, window, commonWindow(times.earlier)));
+  const asked = { ...window, isReview: request.credential?.kind === "review" };
+  const until = window.until ?? (await defaultExpiry(context.store, view.plan, asked, commonWindow(times.earlier)));
   const expires = Math.min(timed.expires ?? Infinity, until);
   return { ...timed, expires, carry: lasts || undefined, carriedFrom: undefined };
 }
