@@ -32,7 +32,7 @@ async function open() {
 /** The store with a new index, as after a start or prune. */
 function started(store, plans) {
   const index = new PlanIndex();
-  index.update({ plans, approvals: [], outcomes: [] });
+  index.update({ plans, approvals: [], outcomes: [], events: [] });
   return { store: { ...store, planIndex: () => Promise.resolve(index) }, caches: new Caches() };
 }
 
